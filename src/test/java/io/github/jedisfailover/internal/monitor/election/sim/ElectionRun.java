@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -11,6 +12,12 @@ final class ElectionRun implements RandomRun {
 
   /** A third of the runs have {@code unreachableAfter}, and a longer {@code downAfter}. */
   private static final int UNREACHABLE_AFTER = 3_000;
+
+  /**
+   * The steps of a slow client take up to this part of a lease. With steps as long as the lease, it
+   * could never obtain one.
+   */
+  private static final List<Integer> SLOW_STEPS_PER_LEASE = List.of(4, 8, 20);
 
   private final ElectionWorld world;
 
@@ -44,6 +51,14 @@ final class ElectionRun implements RandomRun {
     faults = new ElectionFaults(world);
   }
 
+  /** A run in which every client, and therefore every leader, is slow throughout. */
+  static ElectionRun slow(long seed, StringBuilder story) {
+    ElectionRun run = new ElectionRun(seed, seed % 4 < 2, story);
+    int lease = (int) MasterSettings.leaseMillis(run.world.downAfter);
+    run.world.slowMillis = lease / run.clock.anyOf(SLOW_STEPS_PER_LEASE);
+    return run;
+  }
+
   @Override
   public ElectionWorld world() {
     return world;
@@ -66,7 +81,8 @@ final class ElectionRun implements RandomRun {
         loseMemberForLong();
       } else if (world.setup.copies() > 0 && clock.oneIn(16)) {
         new Rejoining(world, faults).play();
-      } else if (clock.oneIn(10)) {
+      } else if (clock.oneIn(10) && world.slowMillis == 0) {
+        // This is a race against the Sentinel's timer, which a slow leader can lose.
         new ForgottenSentinel(world).returnWithFormerMaster(faults);
       }
     }

@@ -23,6 +23,8 @@ class ElectionSimulationTest {
   /** The rarest event of {@link RestartRun} is required once in 100 runs. */
   private static final Seeds RESTART_SEEDS = Seeds.simulation(100, 200);
 
+  private static final Seeds SLOW_SEEDS = Seeds.simulation(30, 200);
+
   /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
   private static final Map<Tally, Integer> CAPS =
       Map.ofEntries(
@@ -61,12 +63,15 @@ class ElectionSimulationTest {
   private enum Kind {
     ADDRESSES,
     NAMES,
+    SLOW,
     RESTARTS;
 
     RandomRun run(long seed, StringBuilder story) {
-      return this == RESTARTS
-          ? new RestartRun(seed, story)
-          : new ElectionRun(seed, this == NAMES, story);
+      return switch (this) {
+        case ADDRESSES, NAMES -> new ElectionRun(seed, this == NAMES, story);
+        case SLOW -> ElectionRun.slow(seed, story);
+        case RESTARTS -> new RestartRun(seed, story);
+      };
     }
   }
 
@@ -93,6 +98,28 @@ class ElectionSimulationTest {
             seeds -> {
               assertEnoughHasHappened(seeds);
               assertThat(sums.get(Tally.MOVES)).isGreaterThan(seeds / 2);
+            });
+  }
+
+  @Test
+  @Tag("random")
+  void staysSafeWithALeaderThatIsSlowThroughout() {
+    play(Kind.SLOW, SLOW_SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertAtLeast(
+                  sums,
+                  Map.of(
+                      Tally.SLOW_LEADER_STEPS,
+                      seeds * 10,
+                      Tally.FAILOVERS,
+                      seeds / 4,
+                      Tally.LEASES,
+                      seeds,
+                      Tally.ACKNOWLEDGED_WRITES,
+                      seeds * 10));
+              assertCapped(sums, CAPS, seeds);
             });
   }
 

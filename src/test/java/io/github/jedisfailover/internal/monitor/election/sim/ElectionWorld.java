@@ -64,6 +64,9 @@ final class ElectionWorld {
   /** The setting of the clients that start from now on. */
   boolean mayLead = true;
 
+  /** The longest step of the clients that start from now on; 0 if their steps take no time. */
+  int slowMillis;
+
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
 

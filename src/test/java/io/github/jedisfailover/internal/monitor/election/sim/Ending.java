@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
@@ -32,7 +33,14 @@ final class Ending {
   private final ElectionWorld world;
   private final Set<SimNode> crashed;
 
+  /**
+   * How much longer slow clients may take; 1 for others. A step takes half its limit on average,
+   * and the core counts only one tick of it as a node's silence.
+   */
+  private final int stretch;
+
   Ending(ElectionWorld world, Set<SimNode> crashed) {
+    stretch = 1 + (int) (world.slowMillis / 2 / SentinelCore.TICK_MILLIS);
     this.world = world;
     this.crashed = crashed;
   }
@@ -64,8 +72,11 @@ final class Ending {
   /** Returns whether the group has become healthy. */
   private boolean await(BooleanSupplier asksForOperator) {
     long asked = 0;
-    long patience = PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
-    for (int waited = 0; waited < LIMIT_MILLIS && asked < patience; waited += LOOK_MILLIS) {
+    long patience =
+        (long) stretch * PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
+    for (int waited = 0;
+        waited < stretch * LIMIT_MILLIS && asked < patience;
+        waited += LOOK_MILLIS) {
       resumeIfPaused(waited);
       world.clock.run(LOOK_MILLIS);
       if (problem().isEmpty()) {
@@ -79,7 +90,7 @@ final class Ending {
 
   private void resumeIfPaused(int waited) {
     ElectionRecord record = world.records.committed;
-    if (waited % RESUME_MILLIS == 0 && record != null && record.paused()) {
+    if (waited % (stretch * RESUME_MILLIS) == 0 && record != null && record.paused()) {
       SimClient client = world.clock.anyOf(world.clients);
       world.log("%s is asked to resume failovers", client);
       client.feed(new ElectionInput.Operator(-world.clock.now - 2, new Order.Pause(false)));
@@ -164,7 +175,7 @@ final class Ending {
       SimClient client = world.clients.get(0);
       NodeAddress route = client.tunnels.routes(world, List.of(chosen.address)).get(0);
       client.feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, route)));
-      for (int i = 0; i < 100 && !isServing(); i++) {
+      for (int i = 0; i < stretch * 100 && !isServing(); i++) {
         resumeIfPaused(LOOK_MILLIS * (i + 1));
         world.clock.run(LOOK_MILLIS);
       }

@@ -134,6 +134,11 @@ final class Scene {
     return world.records.committed.members().all().stream().map(world::node).toList();
   }
 
+  /** The events until now. */
+  String story() {
+    return story.toString();
+  }
+
   long term() {
     return world.records.committed.term();
   }

@@ -57,6 +57,9 @@ final class SimClient extends Host {
   /** How often a timer has woken the participant. */
   int wakeUps;
 
+  /** The longest time that a step takes, because the application uses up the CPU. */
+  int slowMillis;
+
   /** The last value that the participant has sent for a register. */
   String sentRegister = "";
 
@@ -95,6 +98,7 @@ final class SimClient extends Host {
     mayLead = world.mayLead;
     tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
+    slowMillis = world.slowMillis;
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
         new Participant(
@@ -164,6 +168,12 @@ final class SimClient extends Host {
     }
   }
 
+  /** Only the participant's thread gets no CPU. The connections continue to queue their inputs. */
+  void starveParticipant(long millis) {
+    stepping = true;
+    after(millis, this::drain);
+  }
+
   private void drain() {
     while (alive && !inputs.isEmpty()) {
       if (isPaused()) {
@@ -173,10 +183,25 @@ final class SimClient extends Host {
       steps = steppedAt == clock.now ? steps + 1 : 0;
       steppedAt = clock.now;
       world.check(steps < MAX_STEPS_PER_MILLISECOND, "%s is in a busy loop", this);
-      participant.step(inputs.remove(), clock.now + clockOffset).forEach(this::carryOut);
+      while (inputs.size() > 1) {
+        participant.read(inputs.remove(), clock.now + clockOffset);
+      }
+      List<ElectionAction> actions = participant.step(inputs.remove(), clock.now + clockOffset);
+      if (slowMillis > 0) {
+        after(clock.between(0, slowMillis), () -> finishSlowStep(actions));
+        return;
+      }
+      actions.forEach(this::carryOut);
     }
     stepping = false;
     setTimer();
+  }
+
+  /** The actions leave late, and the inputs that have arrived meanwhile are read late. */
+  private void finishSlowStep(List<ElectionAction> actions) {
+    world.count(Tally.SLOW_LEADER_STEPS, status.leads() ? 1 : 0);
+    actions.forEach(this::carryOut);
+    drain();
   }
 
   private void setTimer() {

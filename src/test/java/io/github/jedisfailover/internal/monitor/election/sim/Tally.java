@@ -27,6 +27,8 @@ enum Tally {
   /** Clients that never lead. */
   JOBS,
   PAUSES,
+  /** Steps of a leader that is short of CPU. */
+  SLOW_LEADER_STEPS,
   LEASES,
   ACKNOWLEDGED_WRITES,
   BLANK_RESTARTS,
