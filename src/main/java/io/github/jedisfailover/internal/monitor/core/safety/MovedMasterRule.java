@@ -107,10 +107,19 @@ final class MovedMasterRule {
   /** The nodes have exchanged addresses, and only the master may have the latest data. */
   private boolean mayReturnSoon(Group g, MasterTable table) {
     return g.hasForeignMaster()
-        && g.seeds.hasUnresolvedName(g.master().address())
+        && (g.seeds.hasUnresolvedName(g.master().address()) || isReconnecting(g))
         && !table.copies()
         && table.reachability().changedMillis() < RETURN_MILLIS
         && !table.hasReplacementInSync();
+  }
+
+  /** Whether the connection to the master's new address was lost before it could be examined. */
+  private boolean isReconnecting(Group g) {
+    return g.seeds
+        .destinationOf(g.master().address())
+        .map(address -> g.node(g.known(s.names, address)))
+        .filter(n -> !n.link.isExpected() && !n.sDown())
+        .isPresent();
   }
 
   private MasterTable afterRestart(Group g, MasterTable table, WatchedNode next) {

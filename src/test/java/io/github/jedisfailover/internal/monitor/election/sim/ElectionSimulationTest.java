@@ -217,6 +217,14 @@ class ElectionSimulationTest {
     assertThat(run.world().count(Tally.FAILED_REWRITES)).isPositive();
   }
 
+  /** In this run, a rival closes the leader's connection to the moved master before it is read. */
+  @Test
+  void theNodeAtAMovedMastersAddressIsNotPromotedWhileTheLeaderReconnects() {
+    RandomRun run = Kind.SLOW.run(21_280, null);
+    run.play();
+    assertThat(run.world().count(Tally.SWAPS)).isPositive();
+  }
+
   @Test
   @Tag("random")
   void aSeedAlwaysGivesTheSameRun() {
