@@ -53,9 +53,9 @@ class ForgottenConnectionsIT {
 
   private void relay(Socket client) throws IOException {
     int known = table.get();
-    try (Socket server = firewall.connect(stage.master.address())) {
+    try (Socket server = firewall.connect(stage.master.address());
+        InputStream requests = client.getInputStream()) {
       firewall.start(() -> server.getInputStream().transferTo(client.getOutputStream()));
-      InputStream requests = client.getInputStream();
       byte[] buffer = new byte[4096];
       for (int count = requests.read(buffer); count > 0; count = requests.read(buffer)) {
         if (known == table.get()) {

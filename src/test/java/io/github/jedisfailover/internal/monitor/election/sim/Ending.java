@@ -127,6 +127,7 @@ final class Ending {
         world.nodes.stream()
             .filter(SimNode::hasValidRegister)
             .map(node -> node.address)
+            .filter(address -> !world.routes.membersTwice().contains(address))
             .collect(Collectors.toSet());
     // Another node may have received the address of a member that was removed.
     boolean nameRemoved =
@@ -138,6 +139,7 @@ final class Ending {
     return !RecordCheck.isQuorum(record, valid)
         && (nameRemoved
             || world.routes.hasLostMember()
+            || !world.routes.membersTwice().isEmpty()
             || !world.addresses().containsAll(record.members().all()));
   }
 
@@ -162,7 +164,8 @@ final class Ending {
             .filter(node -> !node.replication.hasCopiedStranger && !node.foreign)
             .filter(node -> node.alive && group.nodes().level().contains(node.runId))
             .count();
-    return proven > 0 && group.attached().size() - proven < world.setup.copies();
+    long attached = group.attached().size() + world.routes.attachedTwice();
+    return proven > 0 && attached - proven < world.setup.copies();
   }
 
   private void settle() {

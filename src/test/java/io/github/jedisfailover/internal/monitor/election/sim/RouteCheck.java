@@ -5,8 +5,10 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -16,6 +18,11 @@ final class RouteCheck {
 
   /** The newest record that a node has stored, with the addresses as they were written. */
   private ElectionRecord newest;
+
+  /**
+   * Recorded routes whose node has restarted without a label, so that no client can identify it.
+   */
+  private final Set<NodeAddress> lost = new HashSet<>();
 
   RouteCheck(ElectionWorld world) {
     this.world = world;
@@ -79,6 +86,30 @@ final class RouteCheck {
   /** The forwarded ports among the newest record's addresses. */
   List<NodeAddress> recordedRoutes() {
     return newest.nodes().stream().filter(Tunnels::isRoute).toList();
+  }
+
+  void started(SimNode node) {
+    if (newest != null && Register.parse(node.setting).label().isEmpty()) {
+      recordedRoutes().stream().filter(route -> world.node(route) == node).forEach(lost::add);
+    }
+  }
+
+  /** Counts the replicas that are attached under a lost route, and again as a new node. */
+  long attachedTwice() {
+    List<NodeAddress> attached = newest.group().attached();
+    return attached.stream()
+        .filter(route -> lost.contains(route) && attached.contains(world.node(route).address))
+        .count();
+  }
+
+  /** The nodes that are joining as new members, while the members still have their lost route. */
+  List<NodeAddress> membersTwice() {
+    Set<NodeAddress> members = newest.members().all();
+    return members.stream()
+        .filter(lost::contains)
+        .map(route -> world.node(route).address)
+        .filter(members::contains)
+        .toList();
   }
 
   /** Whether a member is recorded by one client's route, and has restarted without its label. */
