@@ -276,7 +276,6 @@ public final class Participant {
 
   private void retry() {
     long limit = Math.min(RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts++, 10));
-    limit = verdict.kind() == Kind.FOLLOW ? follower.vacancyBackoff(limit) : limit;
     follower.surveyIn(limit / 2 + context.randomBelow(limit / 2));
   }
 
@@ -337,7 +336,9 @@ public final class Participant {
           next.kind() == Kind.FOLLOW
               ? "INPROG Failover already in progress"
               : "NOQUORUM " + next.problem());
-      retry();
+      if (next.kind() != Kind.FOLLOW || !follower.pollVacancy()) {
+        retry();
+      }
     }
     // A first attempt shows whether the nodes accept the register, before the client starts.
     if (verdict.kind() != Kind.REFUSED && (candidate == null || attempts > 0)) {

@@ -293,10 +293,18 @@ public final class Follower {
     return context.randomBelow(standalone ? STANDALONE_SPREAD_MILLIS : shared);
   }
 
-  /** The longest time between two surveys while the nodes show a leader that is not heard. */
-  public long vacancyBackoff(long usualMillis) {
+  /**
+   * Repeats a {@code monitor} process's survey soon, while the nodes show a leader that is not
+   * heard. That is no failed attempt, so it does not increase the backoff.
+   *
+   * @return false if the usual backoff applies
+   */
+  public boolean pollVacancy() {
     boolean urgent = standalone && context.now() - heardAt < TAKEOVER_MILLIS;
-    return urgent ? Math.min(usualMillis, STANDALONE_RETRY_MILLIS) : usualMillis;
+    if (urgent) {
+      surveyIn(STANDALONE_RETRY_MILLIS / 2 + context.randomBelow(STANDALONE_RETRY_MILLIS / 2));
+    }
+    return urgent;
   }
 
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */

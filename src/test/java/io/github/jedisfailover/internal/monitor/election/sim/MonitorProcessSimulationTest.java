@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A {@code monitor} process beside applications. */
 class MonitorProcessSimulationTest {
-  private static final int VACANCIES = 10;
+  private static final int VACANCIES = 20;
 
   @ParameterizedTest(name = "the leader's connections are closed: {0}")
   @ValueSource(booleans = {true, false})
@@ -33,7 +33,29 @@ class MonitorProcessSimulationTest {
             won.add(monitor.status.leads());
           });
     }
-    assertThat(won).filteredOn(Boolean::booleanValue).hasSizeGreaterThanOrEqualTo(8);
+    assertThat(won)
+        .filteredOn(Boolean::booleanValue)
+        .hasSizeGreaterThanOrEqualTo(VACANCIES * 7 / 10);
+  }
+
+  @Test
+  void monitorsThatCollideOnceReportNoObstacle() {
+    for (int seed = 1; seed <= VACANCIES; seed++) {
+      Scene.play(
+          new Setup(3, 0, Scene.DOWN_AFTER, 3, 1, true, true, ""),
+          seed,
+          s -> {
+            SimClient leader = s.startLeader();
+            List.of(1, 2, 3).forEach(any -> startMonitor(s));
+            s.clock.run(s.clock.between(1_500, 2_500));
+
+            leader.crash(false);
+            s.await("a monitor leads", () -> !s.world.leaders().isEmpty());
+            s.clock.run(1_000);
+
+            assertThat(s.story()).doesNotContain("no leader was elected");
+          });
+    }
   }
 
   @Test
