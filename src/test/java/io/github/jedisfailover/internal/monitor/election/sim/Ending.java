@@ -28,6 +28,10 @@ final class Ending {
 
   private static final int LOOK_MILLIS = 50;
   private static final int RESUME_MILLIS = 2_000;
+
+  /** The client that resumes failovers yields the lead for this long, and may be the only one. */
+  private static final int YIELD_MILLIS = 3_000;
+
   private static final String SETTLE = "jedis-failover settle";
 
   private final ElectionWorld world;
@@ -74,16 +78,21 @@ final class Ending {
     long asked = 0;
     long patience =
         (long) stretch * PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
+    long limit = (long) stretch * LIMIT_MILLIS;
+    long leadersMayStand = 0;
     for (int waited = 0;
-        waited < stretch * LIMIT_MILLIS && asked < patience;
+        waited < leadersMayStand + limit && asked < patience;
         waited += LOOK_MILLIS) {
       resumeIfPaused(waited);
       world.clock.run(LOOK_MILLIS);
       if (problem().isEmpty()) {
         return true;
       }
-      boolean paused = world.records.committed != null && world.records.committed.paused();
-      asked = asksForOperator.getAsBoolean() && !paused ? asked + LOOK_MILLIS : 0;
+      if (world.records.committed != null && world.records.committed.paused()) {
+        leadersMayStand = Math.min(limit, waited + YIELD_MILLIS);
+      }
+      boolean counts = waited >= leadersMayStand && asksForOperator.getAsBoolean();
+      asked = counts ? asked + LOOK_MILLIS : 0;
     }
     return false;
   }
