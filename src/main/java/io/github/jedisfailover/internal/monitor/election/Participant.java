@@ -80,6 +80,7 @@ public final class Participant {
   private long firstSurveyAt = Long.MAX_VALUE;
   private long shortSince;
   private int attempts;
+  private int leaderSightings; // The attempts that have only found a leader's connections.
   private int orderAttempts;
 
   /**
@@ -236,6 +237,7 @@ public final class Participant {
 
   private void heard(Heartbeat heartbeat) {
     attempts = 0;
+    leaderSightings = 0;
     verdict = SurveyVerdict.FOLLOW;
     health.heard(heartbeat);
     if (leader != null && heartbeat.record().term() > leader.term()) {
@@ -264,7 +266,8 @@ public final class Participant {
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;
-      verdict = SurveyVerdict.ofLost(standing.failure(), standing.refusal(), attempts);
+      verdict =
+          SurveyVerdict.ofLost(standing.failure(), standing.refusal(), attempts - leaderSightings);
       orderAt = context.now() + context.randomBelow(RETRY_MILLIS / ORDER_ATTEMPTS);
       if (!orders.isEmpty() && ++orderAttempts >= ORDER_ATTEMPTS) {
         refuseOrders("NOQUORUM " + standing.failure());
@@ -337,6 +340,7 @@ public final class Participant {
               ? "INPROG Failover already in progress"
               : "NOQUORUM " + next.problem());
       if (next.kind() != Kind.FOLLOW || !follower.pollVacancy()) {
+        leaderSightings += next.kind() == Kind.FOLLOW ? 1 : 0;
         retry();
       }
     }

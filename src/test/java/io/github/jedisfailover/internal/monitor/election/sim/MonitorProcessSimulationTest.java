@@ -38,19 +38,26 @@ class MonitorProcessSimulationTest {
         .hasSizeGreaterThanOrEqualTo(VACANCIES * 7 / 10);
   }
 
-  @Test
-  void monitorsThatCollideOnceReportNoObstacle() {
+  @ParameterizedTest(name = "they are monitor processes: {0}")
+  @ValueSource(booleans = {true, false})
+  void successorsThatCollideOnceReportNoObstacle(boolean monitors) {
     for (int seed = 1; seed <= VACANCIES; seed++) {
       Scene.play(
           new Setup(3, 0, Scene.DOWN_AFTER, 3, 1, true, true, ""),
           seed,
           s -> {
             SimClient leader = s.startLeader();
-            List.of(1, 2, 3).forEach(any -> startMonitor(s));
+            for (int i = 0; i < 3; i++) {
+              if (monitors) {
+                startMonitor(s);
+              } else {
+                s.startClient();
+              }
+            }
             s.clock.run(s.clock.between(1_500, 2_500));
 
             leader.crash(false);
-            s.await("a monitor leads", () -> !s.world.leaders().isEmpty());
+            s.await("a successor leads", () -> !s.world.leaders().isEmpty());
             s.clock.run(1_000);
 
             assertThat(s.story()).doesNotContain("no leader was elected");
