@@ -42,6 +42,9 @@ public final class Survey {
    */
   private static final long LATE_MILLIS = 100;
 
+  /** Without a majority, a late request still gets this long. The participant may be slow. */
+  private static final long REQUEST_MILLIS = 500;
+
   private static final int MAX_NODES = 128;
 
   private final long startedAt;
@@ -68,6 +71,7 @@ public final class Survey {
   private final Set<NodeAddress> managed = new HashSet<>();
   private @Nullable Registers registers;
   private long deadline;
+  private boolean hasMajority;
   private boolean ended;
 
   Survey(
@@ -112,6 +116,7 @@ public final class Survey {
 
   /** Replies that arrive after the end of the survey are ignored. */
   void send(Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
+    deadline = hasMajority ? deadline : Math.max(deadline, context.now() + REQUEST_MILLIS);
     reader.channel.send(
         commands,
         replies -> {
@@ -194,7 +199,8 @@ public final class Survey {
               }
             });
     boolean awaits = answers.keySet().stream().anyMatch(isAwaited);
-    if (!awaits && access.hasMajority(this)) {
+    hasMajority = !awaits && access.hasMajority(this);
+    if (hasMajority) {
       deadline = Math.min(deadline, context.now() + GRACE_MILLIS);
     } else if (!pending.isEmpty() && context.now() - deadline >= LATE_MILLIS) {
       deadline = context.now() + TIMEOUT_MILLIS;

@@ -57,9 +57,10 @@ public record SavedMajority(Members members, List<NodeReport> voters) {
           .recordOf(node)
           .filter(own -> own.hasSameMaster(newest) || showsCommit(newest))
           .flatMap(own -> memberOf(node, newest))
-          .filter(newest.members().current()::contains)
           // At another address, the file may be a copy whose original still votes.
           .filter(member -> member.equals(node.address()) || hasExited.test(member))
+          .map(member -> isRecordedAtNewAddress(node, newest, seeds) ? node.address() : member)
+          .filter(newest.members().current()::contains)
           .ifPresent(member -> votes.merge(member, node, (a, b) -> b.isValid() ? b : a));
     }
     SavedMajority majority = new SavedMajority(Members.of(required), List.copyOf(votes.values()));
@@ -80,6 +81,22 @@ public record SavedMajority(Members members, List<NodeReport> voters) {
     return savedEntry(node, newest)
         .filter(entry -> node.info().data().startup().uptimeSeconds() >= UPTIME_SECONDS)
         .map(LabelledNode::address);
+  }
+
+  /**
+   * Whether an earlier election has made the moved node a member at its new address, and has ended
+   * before its label could follow.
+   */
+  private static boolean isRecordedAtNewAddress(
+      NodeReport node, ElectionRecord newest, CoreInput.Seeds seeds) {
+    return savedEntry(node, newest)
+            .filter(entry -> !newest.members().current().contains(entry.address()))
+            .filter(
+                entry ->
+                    entry.names().stream()
+                        .anyMatch(n -> node.address().equals(seeds.names().get(n))))
+            .isPresent()
+        && newest.labels().stream().noneMatch(entry -> entry.address().equals(node.address()));
   }
 
   /** The node's entry, if both its own record and the newest one mark it as saved. */

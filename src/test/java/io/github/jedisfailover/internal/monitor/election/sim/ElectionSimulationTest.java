@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
@@ -223,6 +225,23 @@ class ElectionSimulationTest {
     RandomRun run = Kind.SLOW.run(21_280, null);
     run.play();
     assertThat(run.world().count(Tally.SWAPS)).isPositive();
+  }
+
+  /** In these runs, a rival interrupts the first commit after saved votes of moved nodes. */
+  @ParameterizedTest
+  @ValueSource(longs = {101_356, 102_234})
+  void aMovedNodeVotesAgainAfterAnInterruptedElection(long seed) {
+    RandomRun run = Kind.RESTARTS.run(seed, null);
+    run.play();
+    assertThat(run.world().count(Tally.DEMANDED_RECOVERIES)).isPositive();
+  }
+
+  /** In this run, a new client is paused for most of its first survey, and a stranger is first. */
+  @Test
+  void aPausedClientsSurveyWaitsForTheOtherNodes() {
+    RandomRun run = Kind.NAMES.run(102_649, null);
+    run.play();
+    assertThat(run.world().count(Tally.STRANGERS)).isPositive();
   }
 
   @Test
