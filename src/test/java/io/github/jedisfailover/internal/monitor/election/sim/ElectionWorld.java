@@ -6,7 +6,9 @@ import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -66,6 +68,9 @@ final class ElectionWorld {
 
   /** The longest step of the clients that start from now on; 0 if their steps take no time. */
   int slowMillis;
+
+  /** The replicas that a leader has seen as masters. Its successor may complete their promotion. */
+  final Set<String> seenPromotions = new HashSet<>();
 
   /** The shortest time between two commands of a pipeline. */
   long leastGap;

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
@@ -81,7 +82,7 @@ final class Ending {
     long limit = (long) stretch * LIMIT_MILLIS;
     long leadersMayStand = 0;
     for (int waited = 0;
-        waited < leadersMayStand + limit && asked < patience;
+        waited < limit + (leadersMayStand > 0 ? YIELD_MILLIS : 0) && asked < patience;
         waited += LOOK_MILLIS) {
       resumeIfPaused(waited);
       world.clock.run(LOOK_MILLIS);
@@ -89,7 +90,7 @@ final class Ending {
         return true;
       }
       if (world.records.committed != null && world.records.committed.paused()) {
-        leadersMayStand = Math.min(limit, waited + YIELD_MILLIS);
+        leadersMayStand = waited + YIELD_MILLIS;
       }
       boolean counts = waited >= leadersMayStand && asksForOperator.getAsBoolean();
       asked = counts ? asked + LOOK_MILLIS : 0;
@@ -172,9 +173,19 @@ final class Ending {
             .map(world::node)
             .filter(node -> !node.replication.hasCopiedStranger && !node.foreign)
             .filter(node -> node.alive && group.nodes().level().contains(node.runId))
+            .filter(node -> !mayBeAhead(node, group.nodes().levelId()))
             .count();
     long attached = group.attached().size() + world.routes.attachedTwice();
     return proven > 0 && attached - proven < world.setup.copies();
+  }
+
+  /** Such a replica has writes from before the last failover that the promoted node lacked. */
+  private boolean mayBeAhead(SimNode replica, String replicationId) {
+    InfoReport.Data own = replica.info().data();
+    return world.installed().stream()
+        .map(node -> node.info().data())
+        .filter(data -> data.history().equals(replicationId))
+        .anyMatch(data -> data.former().equals(own.history()) && own.offset() > data.offset());
   }
 
   private void settle() {

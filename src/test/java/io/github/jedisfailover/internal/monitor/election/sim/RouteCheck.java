@@ -60,6 +60,7 @@ final class RouteCheck {
                 : 0);
       }
       newest = record;
+      lost.retainAll(recordedRoutes());
     }
     Map<NodeAddress, NodeAddress> own = new TreeMap<>();
     Stream.concat(record.nodes().stream(), record.labels().stream().map(LabelledNode::address))

@@ -270,7 +270,8 @@ final class SimClient extends Host {
       world.check(
           !record.paused()
               || world.node(action.target().address()).name.equals(masterName())
-              || hasSeenPromotion,
+              || hasSeenPromotion
+              || world.seenPromotions.contains(action.target().address().toString()),
           "PAUSE: %s promotes %s",
           this,
           action.target().address());
@@ -343,7 +344,10 @@ final class SimClient extends Host {
       world.count(Tally.SHUTDOWN_SWITCHOVERS, note.text().contains("is shutting down") ? 1 : 0);
     } else if (action instanceof CoreAction.Report report) {
       world.log("%s: %s %s", this, report.name(), report.payload());
-      hasSeenPromotion |= report.payload().matches("slave .* new reported role is master");
+      if (report.payload().matches("slave .* new reported role is master")) {
+        hasSeenPromotion = true;
+        world.seenPromotions.add(report.payload().split(" ")[1]);
+      }
     }
   }
 
