@@ -116,7 +116,9 @@ public final class Survey {
 
   /** Replies that arrive after the end of the survey are ignored. */
   void send(Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
-    deadline = hasMajority ? deadline : Math.max(deadline, context.now() + REQUEST_MILLIS);
+    if (!hasMajority && context.now() - deadline < LATE_MILLIS) {
+      deadline = Math.max(deadline, context.now() + REQUEST_MILLIS);
+    }
     reader.channel.send(
         commands,
         replies -> {

@@ -59,7 +59,7 @@ public record SavedMajority(Members members, List<NodeReport> voters) {
           .flatMap(own -> memberOf(node, newest))
           // At another address, the file may be a copy whose original still votes.
           .filter(member -> member.equals(node.address()) || hasExited.test(member))
-          .map(member -> isRecordedAtNewAddress(node, newest, seeds) ? node.address() : member)
+          .map(member -> isRecordedAtNewAddress(node, newest, present) ? node.address() : member)
           .filter(newest.members().current()::contains)
           .ifPresent(member -> votes.merge(member, node, (a, b) -> b.isValid() ? b : a));
     }
@@ -85,18 +85,18 @@ public record SavedMajority(Members members, List<NodeReport> voters) {
 
   /**
    * Whether an earlier election has made the moved node a member at its new address, and has ended
-   * before its label could follow.
+   * before its label could follow. The node's promise shows that it took part in that election.
    */
   private static boolean isRecordedAtNewAddress(
-      NodeReport node, ElectionRecord newest, CoreInput.Seeds seeds) {
-    return savedEntry(node, newest)
+      NodeReport node, ElectionRecord newest, List<NodeReport> present) {
+    String label = node.register().label();
+    return newest.sequence() == 0
+        && node.register().promised() >= newest.term()
+        && savedEntry(node, newest)
             .filter(entry -> !newest.members().current().contains(entry.address()))
-            .filter(
-                entry ->
-                    entry.names().stream()
-                        .anyMatch(n -> node.address().equals(seeds.names().get(n))))
             .isPresent()
-        && newest.labels().stream().noneMatch(entry -> entry.address().equals(node.address()));
+        && newest.labels().stream().noneMatch(entry -> entry.address().equals(node.address()))
+        && present.stream().filter(other -> other.register().label().equals(label)).count() == 1;
   }
 
   /** The node's entry, if both its own record and the newest one mark it as saved. */

@@ -69,7 +69,7 @@ final class ElectionWorld {
   /** The longest step of the clients that start from now on; 0 if their steps take no time. */
   int slowMillis;
 
-  /** The replicas that a leader has seen as masters. Its successor may complete their promotion. */
+  /** The replicas that a leader has seen as masters, until a leader completes their promotion. */
   final Set<String> seenPromotions = new HashSet<>();
 
   /** The shortest time between two commands of a pipeline. */

@@ -183,9 +183,12 @@ final class Ending {
   private boolean mayBeAhead(SimNode replica, String replicationId) {
     InfoReport.Data own = replica.info().data();
     return world.installed().stream()
+        .filter(node -> node.alive)
         .map(node -> node.info().data())
         .filter(data -> data.history().equals(replicationId))
-        .anyMatch(data -> data.former().equals(own.history()) && own.offset() > data.offset());
+        .max(Comparator.comparingLong(InfoReport.Data::offset))
+        .filter(best -> best.former().equals(own.history()) && own.offset() > best.offset())
+        .isPresent();
   }
 
   private void settle() {

@@ -347,6 +347,8 @@ final class SimClient extends Host {
       if (report.payload().matches("slave .* new reported role is master")) {
         hasSeenPromotion = true;
         world.seenPromotions.add(report.payload().split(" ")[1]);
+      } else if (report.name().equals("+promoted-slave")) {
+        world.seenPromotions.remove(report.payload().split(" ")[1]);
       }
     }
   }
