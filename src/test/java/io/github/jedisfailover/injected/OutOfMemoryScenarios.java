@@ -34,7 +34,7 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
     START_THREAD("base.runtime.DaemonThreads.start"),
     CHECK_TIMEOUT("client.pool.socket.WatchedSocket.closeIfDue"),
     APPLY_TOPOLOGY("client.pool.NodePools.apply"),
-    CLOSE_POOL("client.pool.NodePool.close"),
+    CLOSE_POOL("client.pool.Retirement.close"),
     BORROW("client.pool.NodeConnectionFactory.activateObject"),
     RETURN("client.pool.NodeConnectionFactory.passivateObject"),
     CUT_CONNECTIONS("client.pool.connection.LiveConnections.cutAll"),
