@@ -59,7 +59,7 @@ class ForgottenConnectionsIT {
       byte[] buffer = new byte[4096];
       for (int count = requests.read(buffer); count > 0; count = requests.read(buffer)) {
         if (known == table.get()) {
-          DaemonThreads.pause(delayMillis);
+          DaemonThreads.pause(delayMillis); // This is the injected latency.
           server.getOutputStream().write(buffer, 0, count);
         } else {
           dropped.incrementAndGet();

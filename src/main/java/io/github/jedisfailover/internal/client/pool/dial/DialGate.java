@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool.dial;
 
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
@@ -14,8 +13,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 /**
  * Applies the {@link DialRule} to the TCP connections of one node's pool. After a refusal, one
  * caller at a time connects, and the others fail with its exception. Any other result ends that
- * limit. A name that does not resolve and a missing route count as refusals, because they fail as
- * quickly. Thread-safe.
+ * limit. A name that does not resolve counts as a refusal, because it fails as quickly. A missing
+ * route does not, because the system can take seconds to report a lost host. Thread-safe.
  */
 @NullMarked
 public final class DialGate {
@@ -90,9 +89,7 @@ public final class DialGate {
   public static boolean isRefusal(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       for (Throwable atAddress : cause.getSuppressed()) {
-        if (Dialer.isRefusal(atAddress)
-            || atAddress instanceof NoRouteToHostException
-            || atAddress instanceof UnknownHostException) {
+        if (Dialer.isRefusal(atAddress) || atAddress instanceof UnknownHostException) {
           return true;
         }
       }
