@@ -10,11 +10,16 @@ import org.jspecify.annotations.NullMarked;
 public enum SharedConnections {
   /** Each call borrows a connection from the pool. */
   OFF,
-  /** Every command that can be multiplexed uses the shared connection. */
+  /** Commands that take constant time, such as {@code GET} and {@code SET}, are multiplexed. */
   ON,
   /**
    * Multiplexing starts when callers have to wait for the pool. It stops when calls have not
    * overlapped for a second.
    */
-  AUTO
+  AUTO,
+  /**
+   * Works like {@link #ON}, and also multiplexes {@code EVAL}, {@code EVALSHA}, {@code FCALL}, and
+   * reads of one hash, set or range.
+   */
+  ALL
 }

@@ -127,7 +127,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     SharedConnection shared =
         fits
             ? lane.pool()
-                .shared(waitsForReplicas, config.sharedConnections() == SharedConnections.ON, now)
+                .shared(waitsForReplicas, config.sharedConnections() != SharedConnections.AUTO, now)
             : null;
     if (shared == null) {
       multiplexing.bypassed(lane.pool().role());
