@@ -111,6 +111,9 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    * Sets what belongs to a preset, for the monitor too if that is set by name; a {@link
    * MonitorConfig} has its own. What is set afterwards counts more.
    *
+   * <p>{@link Preset#STANDARD} and the {@link #nodes} are a complete configuration. That preset
+   * only supplies defaults, so its position among the calls does not matter.
+   *
    * @param preset the preset
    * @return this builder
    */
@@ -250,6 +253,20 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    */
   public final B sharedConnections(SharedConnections when) {
     config.sharedConnections(when);
+    return self();
+  }
+
+  /**
+   * Sets how many multiplexed writes may be in flight to one node; by default the pool's {@code
+   * maxTotal}. Further writes wait. If the master crashes, each write in flight has an unknown
+   * outcome.
+   *
+   * @param writes 1 to 100,000
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B sharedWriteLimit(int writes) {
+    config.sharedWriteLimit(writes);
     return self();
   }
 

@@ -1,13 +1,17 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -22,6 +26,10 @@ import redis.clients.jedis.csc.CacheConfig;
  * into each pool when the pool is made. Thread-safe.
  */
 public final class FailoverConfig {
+  private static final int STANDARD_POOL_SIZE = 32;
+  private static final int STANDARD_WRITE_LIMIT = 200;
+
+  private final Set<Preset> presets;
   private final String clientName;
   private final String masterName;
   private final List<NodeAddress> nodes;
@@ -37,16 +45,21 @@ public final class FailoverConfig {
   private final Duration warmTimeout;
   private final Durability durability;
   private final Duration copyTimeout;
-  private final SharedConnections sharedConnections;
+  private final SharedConnections sharedConnections; // null unless set
+  private final int sharedWriteLimit; // 0 unless set
   private final CacheConfig cacheConfig;
   private final CacheLimits cacheLimits;
 
   private FailoverConfig(Builder b) {
+    this.presets = EnumSet.copyOf(b.presets);
     this.masterName = b.masterName;
     this.clientName = b.clientName == null ? b.masterName : b.clientName;
     this.nodes = b.nodes;
     this.clientConfig = b.clientConfig;
-    this.poolConfig = b.poolConfig;
+    this.poolConfig =
+        hasPreset(Preset.STANDARD)
+            ? UnsizedPoolConfig.sized(b.poolConfig, STANDARD_POOL_SIZE)
+            : b.poolConfig;
     this.readFrom = b.readFrom;
     this.consistency = b.consistency;
     this.subscribeByReadFrom = b.subscribeByReadFrom;
@@ -58,6 +71,7 @@ public final class FailoverConfig {
     this.durability = b.durability;
     this.copyTimeout = b.copyTimeout;
     this.sharedConnections = b.sharedConnections;
+    this.sharedWriteLimit = b.sharedWriteLimit;
     this.cacheConfig = b.cacheConfig;
     this.cacheLimits = b.cacheLimits;
   }
@@ -78,6 +92,7 @@ public final class FailoverConfig {
    */
   public Builder toBuilder() {
     Builder copy = new Builder();
+    copy.presets.addAll(presets);
     copy.clientName = clientName;
     copy.masterName = masterName;
     copy.nodes = nodes;
@@ -95,9 +110,20 @@ public final class FailoverConfig {
     copy.durability = durability;
     copy.copyTimeout = copyTimeout;
     copy.sharedConnections = sharedConnections;
+    copy.sharedWriteLimit = sharedWriteLimit;
     copy.cacheConfig = cacheConfig;
     copy.cacheLimits = cacheLimits;
     return copy;
+  }
+
+  /**
+   * Returns whether a preset was selected, even if other settings override its values.
+   *
+   * @param preset the preset
+   * @return {@code true} if the builder, a URI or a named setting selected it
+   */
+  public boolean hasPreset(Preset preset) {
+    return presets.contains(preset);
   }
 
   /**
@@ -241,7 +267,22 @@ public final class FailoverConfig {
    * @return {@link SharedConnections#OFF} by default
    */
   public SharedConnections sharedConnections() {
-    return sharedConnections;
+    if (sharedConnections != null) {
+      return sharedConnections;
+    }
+    return hasPreset(Preset.STANDARD) ? SharedConnections.ALL : SharedConnections.OFF;
+  }
+
+  /**
+   * Returns how many multiplexed writes may be in flight to one node.
+   *
+   * @return the limit; empty if the pool's {@code maxTotal} is the limit
+   */
+  public OptionalInt sharedWriteLimit() {
+    if (sharedWriteLimit > 0) {
+      return OptionalInt.of(sharedWriteLimit);
+    }
+    return hasPreset(Preset.STANDARD) ? OptionalInt.of(STANDARD_WRITE_LIMIT) : OptionalInt.empty();
   }
 
   /**
@@ -264,11 +305,12 @@ public final class FailoverConfig {
 
   /** Collects the settings; each setter checks its own value. Not thread-safe. */
   public static final class Builder {
+    private final Set<Preset> presets = EnumSet.noneOf(Preset.class);
     private String clientName;
     private String masterName = "mymaster";
     private List<NodeAddress> nodes = List.of();
     private JedisClientConfig clientConfig = DefaultJedisClientConfig.builder().build();
-    private GenericObjectPoolConfig<Connection> poolConfig = new ConnectionPoolConfig();
+    private GenericObjectPoolConfig<Connection> poolConfig = new UnsizedPoolConfig();
     private ReadFrom readFrom = ReadFrom.REPLICA_PREFERRED;
     private Consistency consistency = Consistency.FOLLOWING;
     private boolean subscribeByReadFrom;
@@ -279,7 +321,8 @@ public final class FailoverConfig {
     private Duration warmTimeout = Duration.ofMillis(500);
     private Durability durability = Durability.ASYNC;
     private Duration copyTimeout = Duration.ofSeconds(1);
-    private SharedConnections sharedConnections = SharedConnections.OFF;
+    private SharedConnections sharedConnections;
+    private int sharedWriteLimit;
     private CacheConfig cacheConfig;
     private CacheLimits cacheLimits = CacheLimits.DEFAULT;
     private boolean nodesFound;
@@ -288,13 +331,15 @@ public final class FailoverConfig {
 
     /**
      * Sets what belongs to a preset; what is set afterwards counts more. Changes time-outs of the
-     * {@code clientConfig} set so far and keeps the rest of it.
+     * {@code clientConfig} set so far and keeps the rest of it. {@link Preset#STANDARD} also leaves
+     * the settings of earlier calls unchanged.
      *
      * @param preset the preset
      * @return this builder
      */
     public Builder preset(Preset preset) {
       preset.apply(this);
+      presets.add(preset);
       return this;
     }
 
@@ -551,6 +596,20 @@ public final class FailoverConfig {
      */
     public Builder sharedConnections(SharedConnections when) {
       this.sharedConnections = Objects.requireNonNull(when, "sharedConnections");
+      return this;
+    }
+
+    /**
+     * Sets how many multiplexed writes may be in flight to one node; by default the pool's {@code
+     * maxTotal}. Further writes wait. If the master crashes, each write in flight has an unknown
+     * outcome.
+     *
+     * @param writes 1 to 100,000
+     * @return this builder
+     * @throws IllegalArgumentException if out of range
+     */
+    public Builder sharedWriteLimit(int writes) {
+      this.sharedWriteLimit = Checks.between("sharedWriteLimit", writes, 1, 100_000);
       return this;
     }
 

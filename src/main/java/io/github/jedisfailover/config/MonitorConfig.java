@@ -33,6 +33,7 @@ import redis.clients.jedis.RedisCredentials;
  */
 public final class MonitorConfig {
   private static final String AUTO = "auto";
+  private static final Duration STANDARD_UNREACHABLE_AFTER = Duration.ofSeconds(3);
 
   private final ElectionMode election;
   private final Supplier<RedisCredentials> credentials;
@@ -59,7 +60,7 @@ public final class MonitorConfig {
   private final Set<SentinelDeparture> without;
 
   private MonitorConfig(Builder b) {
-    this.election = b.election;
+    this.election = b.election();
     this.credentials = b.credentials;
     this.voters = b.voters;
     this.listen = b.listen;
@@ -67,7 +68,10 @@ public final class MonitorConfig {
     this.stateDirectory = b.stateDirectory;
     this.quorum = b.quorum == 0 ? b.voters.size() / 2 + 1 : b.quorum;
     this.downAfter = b.downAfter;
-    this.unreachableAfter = b.unreachableAfter;
+    this.unreachableAfter =
+        b.unreachableAfter == null && b.prefersNodeElection && election == ElectionMode.NODES
+            ? STANDARD_UNREACHABLE_AFTER
+            : b.unreachableAfter;
     this.mayLead = b.mayLead;
     this.sentinelPort = b.sentinelPort;
     this.sentinelPortPeers = b.sentinelPortPeers;
@@ -307,7 +311,8 @@ public final class MonitorConfig {
 
   /** Collects the settings; each setter checks its own value. Not thread-safe. */
   public static final class Builder {
-    private ElectionMode election = ElectionMode.VOTERS;
+    private ElectionMode election;
+    private boolean prefersNodeElection;
     private Supplier<RedisCredentials> credentials;
     private List<NodeAddress> voters = List.of();
     private NodeAddress listen;
@@ -333,7 +338,8 @@ public final class MonitorConfig {
     private Builder() {}
 
     /**
-     * Sets what belongs to a preset; what is set afterwards counts more.
+     * Sets what belongs to a preset; what is set afterwards counts more. {@link Preset#STANDARD}
+     * also leaves the settings of earlier calls unchanged, and sets nothing if there are voters.
      *
      * @param preset the preset
      * @return this builder
@@ -341,6 +347,17 @@ public final class MonitorConfig {
     public Builder preset(Preset preset) {
       preset.apply(this);
       return this;
+    }
+
+    void preferNodeElection() {
+      prefersNodeElection = true;
+    }
+
+    private ElectionMode election() {
+      if (election != null) {
+        return election;
+      }
+      return prefersNodeElection && voters.isEmpty() ? ElectionMode.NODES : ElectionMode.VOTERS;
     }
 
     /**
@@ -724,7 +741,7 @@ public final class MonitorConfig {
      */
     public MonitorConfig build() {
       checkSentinelPort();
-      if (election == ElectionMode.NODES) {
+      if (election() == ElectionMode.NODES) {
         checkUnset("monitors (in Java, voters)", !voters.isEmpty());
         checkUnset("listen", listen != null || listenAuto);
         checkUnset("stateDirectory", stateDirectory != null);
@@ -773,13 +790,19 @@ public final class MonitorConfig {
         throw new IllegalArgumentException(
             "sentinelPort.listen must be set when sentinelPort.peers is set");
       }
-      if (sentinelPort != null && election != ElectionMode.NODES) {
+      if (sentinelPort != null && election() != ElectionMode.NODES) {
         throw new IllegalArgumentException(
             "sentinelPort.listen must not be set unless election is nodes. With voters or Sentinels, other clients connect to their ports");
       }
     }
 
-    private static void checkUnset(String setting, boolean isSet) {
+    private void checkUnset(String setting, boolean isSet) {
+      if (isSet && election == null) {
+        throw new IllegalArgumentException(
+            "monitors (in Java, voters) must be set when "
+                + setting
+                + " is set. Without them, the preset standard selects node election, which has no voters");
+      }
       if (isSet) {
         throw new IllegalArgumentException(
             setting

@@ -56,7 +56,23 @@ public enum Preset {
           monitor
               .downAfter(Duration.ofSeconds(5))
               .failoverTimeout(Duration.ofSeconds(60))
-              .parallelSyncs(1));
+              .parallelSyncs(1)),
+
+  /**
+   * The recommended settings, which need only the nodes to be a complete configuration. Monitors:
+   * {@link ElectionMode#NODES} with an {@code unreachableAfter} of 3 s. Client: {@link
+   * SharedConnections#ALL}, a {@code sharedWriteLimit} of 200, and a pool of 32 connections per
+   * node. A {@code JedisFailoverPool} cannot multiplex, and gets a pool of 200.
+   *
+   * <p>These values are defaults. An individual setting takes precedence whether it is set before
+   * or after the preset, and a {@code poolConfig} keeps all its sizes. If another failover mode is
+   * configured, the preset sets only the client's values.
+   *
+   * <p>A network partition of 3 s causes a failover, which can lose {@link Durability#ASYNC}
+   * writes. If the master crashes under full load, up to 200 multiplexed writes have an unknown
+   * outcome. The page <em>Configuration</em> of the manual lists all costs.
+   */
+  STANDARD(client -> {}, MonitorConfig.Builder::preferNodeElection); // FailoverConfig has the rest.
 
   private final Consumer<FailoverConfig.Builder> client;
   private final Consumer<MonitorConfig.Builder> monitor;

@@ -40,6 +40,7 @@ class FailoverConfigTest {
             .consistency(Consistency.EVENTUAL)
             .durability(Durability.REPLICATED)
             .sharedConnections(SharedConnections.AUTO)
+            .sharedWriteLimit(9)
             .copyTimeout(Duration.ofSeconds(9))
             .subscribeByReadFrom(true)
             .retry(RetryPolicy.DEFAULT.withMaxAttempts(7))

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,7 +11,6 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslOptions;
 import org.springframework.util.StringUtils;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
@@ -110,10 +110,7 @@ final class SpringDataDefaults {
   }
 
   GenericObjectPoolConfig<Connection> pool() {
-    ConnectionPoolConfig config = new ConnectionPoolConfig();
-    config.setMaxTotal(8); // Boot's own defaults
-    config.setMaxIdle(8);
-    config.setMinIdle(0);
+    UnsizedPoolConfig config = new UnsizedPoolConfig(); // Its defaults are also Boot's.
     ifSet("jedis.pool.max-active", Integer.class, config::setMaxTotal);
     ifSet("jedis.pool.max-idle", Integer.class, config::setMaxIdle);
     ifSet("jedis.pool.min-idle", Integer.class, config::setMinIdle);

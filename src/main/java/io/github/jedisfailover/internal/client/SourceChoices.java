@@ -154,7 +154,7 @@ public final class SourceChoices {
       all.monitor(ownMonitor);
     }
     named
-        .monitor()
+        .monitor(!chosen.isEmpty())
         .ifPresent(
             m -> {
               all.ownMonitor = m;

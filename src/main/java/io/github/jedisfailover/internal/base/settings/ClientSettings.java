@@ -38,7 +38,8 @@ final class ClientSettings {
                 "preset",
                 Preset.class,
                 (d, t) -> d.preset(t.oneOf(List.of(Preset.values()), Enum::name)))
-            .about("Predefined group of settings. Any other setting overrides it."),
+            .about(
+                "Predefined group of settings; standard is recommended. Any other setting overrides it."),
         Setting.ofList(
                 "nodes", String.class, (d, t) -> d.client.nodes(t.addresses(100, Addresses::node)))
             .about(
@@ -85,6 +86,13 @@ final class ClientSettings {
             .about("Whether short commands are multiplexed over one connection per node.", "off")
             .shown(FailoverConfig::sharedConnections)
             .live(),
+        Setting.of(
+                "sharedWriteLimit",
+                Integer.class,
+                (d, t) -> d.client.sharedWriteLimit(t.number(1, 100_000)))
+            .about(
+                "Maximum multiplexed writes in flight to one node. The default is the pool's maximum size.")
+            .shown(c -> c.sharedWriteLimit().orElse(c.poolConfig().getMaxTotal())),
         Setting.of("zone", String.class, ClientSettings::zone)
             .about("Zone of this client. Reads prefer nodes in this zone."),
         Setting.ofList("zones", String.class, ClientSettings::zones)

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -38,13 +39,13 @@ final class Draft {
 
   private final StoresDraft voterTls = new StoresDraft("voterTls.");
   private final ListenerTlsDraft listenerTls = new ListenerTlsDraft();
-  private Preset preset;
+  private final List<Preset> presets = new ArrayList<>();
   private MonitorConfig.Builder monitor;
   private ListenerConfig.Builder listener;
   private PubSubBuffer pubSubBuffer = PubSubBuffer.DEFAULT;
   private boolean votersSet;
   private boolean needsNodeElection;
-  private ElectionMode election = ElectionMode.VOTERS;
+  private ElectionMode election;
   private String monitorNeeds;
 
   Draft(FailoverConfig.Builder client) {
@@ -52,7 +53,7 @@ final class Draft {
   }
 
   void preset(Preset chosen) {
-    preset = chosen;
+    presets.add(chosen);
     client.preset(chosen);
     if (monitor != null) {
       monitor.preset(chosen);
@@ -99,9 +100,7 @@ final class Draft {
     if (monitor == null) {
       monitor = MonitorConfig.builder();
       monitorNeeds = setting;
-      if (preset != null) {
-        monitor.preset(preset);
-      }
+      presets.forEach(monitor::preset);
     }
     return monitor;
   }
@@ -172,13 +171,34 @@ final class Draft {
     return policy;
   }
 
-  boolean hasMonitor() {
-    return monitor != null;
+  /**
+   * @param hasOtherMode whether a setter of the builder has selected a failover mode
+   */
+  ElectionMode election(boolean hasOtherMode) {
+    if (election != null) {
+      return election;
+    }
+    boolean hasMode = hasOtherMode || votersSet || staticNodes || !sentinels.isEmpty();
+    return presets.contains(Preset.STANDARD) && !hasMode ? ElectionMode.NODES : ElectionMode.VOTERS;
   }
 
-  MonitorConfig buildMonitor() {
+  Optional<MonitorConfig> buildMonitor(boolean hasOtherMode) {
+    ElectionMode mode = election(hasOtherMode);
+    if (monitor != null) {
+      return Optional.of(buildMonitor(mode));
+    }
+    if (mode != ElectionMode.NODES) {
+      return Optional.empty();
+    }
+    // The draft keeps no monitor, because its builder may get another mode after this build.
+    MonitorConfig.Builder ofPresets = MonitorConfig.builder();
+    presets.forEach(ofPresets::preset);
+    return Optional.of(ofPresets.build());
+  }
+
+  private MonitorConfig buildMonitor(ElectionMode mode) {
     // Do not ask for monitors if MonitorConfig would reject them.
-    if (!votersSet && !needsNodeElection && election != ElectionMode.NODES) {
+    if (!votersSet && !needsNodeElection && mode != ElectionMode.NODES) {
       boolean forVoters =
           monitorNeeds.matches("election|listen.*|stateDirectory|quorum|voterTls.*");
       throw new IllegalArgumentException(
@@ -198,6 +218,9 @@ final class Draft {
     if (listener != null) {
       listenerTls.build().ifPresent(listener::tls);
       monitor.listener(listener.build());
+    }
+    if (mode == ElectionMode.VOTERS) {
+      monitor.election(mode); // Its preset would select node election beside the other mode.
     }
     return monitor.build();
   }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
@@ -159,7 +160,20 @@ public final class NamedSettings {
   }
 
   public Optional<MonitorConfig> monitor() {
-    return draft.hasMonitor() ? Optional.of(draft.buildMonitor()) : Optional.empty();
+    return monitor(false);
+  }
+
+  /**
+   * @param hasOtherMode whether a setter of the builder has selected a failover mode, in which case
+   *     a preset selects none
+   */
+  public Optional<MonitorConfig> monitor(boolean hasOtherMode) {
+    return draft.buildMonitor(hasOtherMode);
+  }
+
+  /** Returns whether {@code election} or a preset selects node election. */
+  public boolean selectsNodeElection() {
+    return draft.election(false) == ElectionMode.NODES;
   }
 
   public List<NodeAddress> sentinels() {

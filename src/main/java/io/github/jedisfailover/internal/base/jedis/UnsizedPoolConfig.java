@@ -1,0 +1,48 @@
+package io.github.jedisfailover.internal.base.jedis;
+
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.ConnectionPoolConfig;
+
+/**
+ * Jedis' default pool configuration, which records the sizes that were set so that a preset can
+ * supply the others. In any other configuration, a size of 8 may be the default or a choice.
+ */
+@NullMarked
+public final class UnsizedPoolConfig extends ConnectionPoolConfig {
+  private boolean hasMaxTotal;
+  private boolean hasMaxIdle;
+
+  /**
+   * Returns a copy with the sizes that were not set. A configuration of the application's own keeps
+   * all its sizes.
+   */
+  public static <T> GenericObjectPoolConfig<T> sized(GenericObjectPoolConfig<T> config, int size) {
+    GenericObjectPoolConfig<T> copy = config.clone();
+    if ((Object) copy instanceof UnsizedPoolConfig unsized) {
+      unsized.supply(size);
+    }
+    return copy;
+  }
+
+  @Override
+  public void setMaxTotal(int maxTotal) {
+    super.setMaxTotal(maxTotal);
+    hasMaxTotal = true;
+  }
+
+  @Override
+  public void setMaxIdle(int maxIdle) {
+    super.setMaxIdle(maxIdle);
+    hasMaxIdle = true;
+  }
+
+  private void supply(int size) {
+    if (!hasMaxTotal) {
+      super.setMaxTotal(Math.max(size, getMinIdle()));
+    }
+    if (!hasMaxIdle) {
+      super.setMaxIdle(getMaxTotal()); // A lower limit would close and reopen connections.
+    }
+  }
+}
