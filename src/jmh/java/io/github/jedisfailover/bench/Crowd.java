@@ -16,9 +16,8 @@ final class Crowd implements AutoCloseable {
   /** The resolution of the latency histogram. Each bucket starts 9 % above the previous one. */
   private static final int STEPS_PER_DOUBLING = 8;
 
-  private static final int TIMED_ONE_OF = 8;
-
   private final int size;
+  private final int timedOneOf;
   private volatile Shift shift = new Shift(null, 0);
 
   /**
@@ -45,7 +44,13 @@ final class Crowd implements AutoCloseable {
   }
 
   Crowd(int size, ThreadFactory threads) {
+    this(size, threads, 8);
+  }
+
+  /** Measures the latency of one call in {@code timedOneOf}. */
+  Crowd(int size, ThreadFactory threads, int timedOneOf) {
     this.size = size;
+    this.timedOneOf = timedOneOf;
     Shift first = shift;
     for (int i = 0; i < size; i++) {
       int caller = i;
@@ -60,11 +65,11 @@ final class Crowd implements AutoCloseable {
     }
   }
 
-  private static void work(Shift now, int caller) {
+  private void work(Shift now, int caller) {
     now.begun.countDown();
     try {
       for (int i = caller; !now.over; i++) {
-        long start = i % TIMED_ONE_OF == 0 ? System.nanoTime() : 0;
+        long start = i % timedOneOf == 0 ? System.nanoTime() : 0;
         now.call.accept(caller);
         if (now.counts) {
           now.calls.increment();

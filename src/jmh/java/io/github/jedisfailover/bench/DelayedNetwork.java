@@ -6,10 +6,10 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /** A network namespace in which both calls and replication have a real round-trip time. */
@@ -30,24 +30,36 @@ final class DelayedNetwork {
     return Boolean.getBoolean(INSIDE);
   }
 
-  /** Runs a program in a new namespace, and waits for it. */
-  static void run(Path jdk, int roundTripMicros, Class<?> main, String... args)
-      throws IOException, InterruptedException {
+  /** Accepts the program's own options and those of the network. */
+  static Options options(String[] args, String... own) {
+    Stream<String> shared = Stream.of("--jdk", "--jvm", "--round-trip");
+    return Options.parse(args, Stream.concat(Stream.of(own), shared).toArray(String[]::new));
+  }
+
+  /**
+   * Runs a program in a new namespace, and waits for it. Options:
+   *
+   * <ul>
+   *   <li>{@code --jdk DIRECTORY}: the JDK to measure
+   *   <li>{@code --jvm OPTION}: an option for its JVM, such as a profiler; may be repeated
+   *   <li>{@code --round-trip MICROS} (default 1000)
+   * </ul>
+   */
+  static void run(Options options, Class<?> main) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
             List.of(
                 "bash",
                 SCRIPT,
-                Integer.toString(roundTripMicros),
-                jdk.resolve("bin/java").toString(),
+                Integer.toString(options.number("--round-trip", 1_000)),
+                options.jdk().resolve("bin/java").toString(),
                 "-Xms1g",
                 "-Xmx1g",
                 "-XX:+AlwaysPreTouch",
-                "-D" + INSIDE + "=true",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-    command.addAll(List.of(args));
+                "-D" + INSIDE + "=true"));
+    command.addAll(options.all("--jvm"));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(options.arguments());
     int status = new ProcessBuilder(command).inheritIO().start().waitFor();
     if (status != 0) {
       throw new IllegalStateException(
@@ -82,8 +94,14 @@ final class DelayedNetwork {
     await().until(() -> replica.isInSyncWith(master));
   }
 
+  static void describe(RedisServers servers, NodeAddress node) {
+    System.out.printf(
+        "%nNetwork: redis-server %s, Java %s, PING takes %.2f ms%n",
+        servers.binary().version(), Runtime.version(), roundTripMillis(node));
+  }
+
   /** Returns the median time of a {@code PING}. */
-  static double roundTripMillis(NodeAddress node) {
+  private static double roundTripMillis(NodeAddress node) {
     List<Double> millis = new ArrayList<>();
     try (Jedis jedis = new Jedis(node.host(), node.port())) {
       for (int i = 0; i < PINGS; i++) {

@@ -6,11 +6,6 @@ import io.github.jedisfailover.testsupport.Threads;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BinaryOperator;
-import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,24 +24,22 @@ import redis.clients.jedis.UnifiedJedis;
 
 /**
  * Compares Jedis, Lettuce and this client on a {@link DelayedNetwork}, with a master and two
- * replicas. The clients take turns in one JVM, and each reply is checked. Options:
+ * replicas. The clients take turns in one JVM, and each reply is checked. Options, in addition to
+ * those of {@link DelayedNetwork#run(Options, Class)}:
  *
  * <ul>
- *   <li>{@code --jdk DIRECTORY}: the JDK to measure; virtual threads need Java 21 or later
- *   <li>{@code --round-trip MICROS} (default 1000)
- *   <li>{@code --callers 200,v200}: thread counts, where {@code v} selects virtual threads
+ *   <li>{@code --callers 200,v200}: thread counts, where {@code v} selects virtual threads, which
+ *       need Java 21 or later
  *   <li>{@code --writes 20,80}: percentages of {@code SET}; the other calls are {@code GET}
- *   <li>{@code --clients jedis,jedis-200,lettuce,readme,auto-64,recommended}: {@code jedis-N} has a
- *       pool of N connections. Any other entry is this client with those URI parameters, such as
- *       {@code sharedConnections=auto}.
+ *   <li>{@code --clients jedis,jedis-200,lettuce,defaults,preset}: {@code jedis-N} has a pool of N
+ *       connections. Any other entry is this client with those URI parameters, such as {@code
+ *       sharedConnections=auto}.
  *   <li>{@code --rounds N} (default 8), {@code --warm-up N} (default 6), {@code --turn MILLIS}
  *       (default 400)
  * </ul>
  */
 public final class NetworkSpeed {
-  private static final String README = "election=nodes&unreachableAfter=3s";
-  private static final String RECOMMENDED =
-      "sharedConnections=on&pool.maxTotal=200&pool.maxIdle=200";
+  private static final String DEFAULTS = "election=nodes&unreachableAfter=3s";
   private static final String LETTUCE = "lettuce";
   private static final String POOLED_JEDIS = "jedis-";
   private static final int KEYS = 1_000;
@@ -55,7 +48,7 @@ public final class NetworkSpeed {
   private static final String[] VALUES =
       IntStream.range(0, KEYS).mapToObj("%0100d"::formatted).toArray(String[]::new);
 
-  private final String[] args;
+  private final Options options;
   private final Map<String, Subject> subjects = new LinkedHashMap<>();
 
   private record Subject(UnaryOperator<String> get, BinaryOperator<String> set, Runnable close) {
@@ -73,28 +66,21 @@ public final class NetworkSpeed {
     }
   }
 
-  private NetworkSpeed(String[] args) {
-    this.args = args;
+  private NetworkSpeed(Options options) {
+    this.options = options;
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    NetworkSpeed benchmark = new NetworkSpeed(args);
+    Options options =
+        DelayedNetwork.options(
+            args, "--callers", "--writes", "--clients", "--rounds", "--warm-up", "--turn");
     if (DelayedNetwork.containsThisJvm()) {
       try (RedisServers servers = RedisServers.open()) {
-        benchmark.run(servers);
+        new NetworkSpeed(options).run(servers);
       }
     } else {
-      Path jdk = Path.of(Benchmarks.option(args, "--jdk").orElse(System.getProperty("java.home")));
-      DelayedNetwork.run(jdk, benchmark.number("--round-trip", 1_000), NetworkSpeed.class, args);
+      DelayedNetwork.run(options, NetworkSpeed.class);
     }
-  }
-
-  private List<String> list(String option, String otherwise) {
-    return List.of(Benchmarks.option(args, option).orElse(otherwise).split(","));
-  }
-
-  private int number(String option, int otherwise) {
-    return Benchmarks.option(args, option).map(Integer::parseInt).orElse(otherwise);
   }
 
   private void run(RedisServers servers) throws InterruptedException {
@@ -103,18 +89,15 @@ public final class NetworkSpeed {
       IntStream.range(0, KEYS).forEach(i -> jedis.set(NAMES[i], VALUES[i]));
       jedis.waitReplicas(2, 0);
     }
-    System.out.printf(
-        "%nNetwork: redis-server %s, Java %s, PING takes %.2f ms%n",
-        servers.binary().version(),
-        Runtime.version(),
-        DelayedNetwork.roundTripMillis(nodes.get(0)));
+    DelayedNetwork.describe(servers, nodes.get(0));
     try {
-      list("--clients", "jedis,jedis-200,lettuce,readme,auto-64,recommended")
+      options
+          .list("--clients", "jedis,jedis-200,lettuce,defaults,preset")
           .forEach(name -> subjects.put(name, open(name, nodes)));
       System.out.printf(
           "%-7s %6s %9s %8s %8s  %-24s %s%n",
           "callers", "writes", "calls/s", "p99, ms", "CPU, us", "/ lettuce [95 %]", "client");
-      for (String callers : list("--callers", "200,v200")) {
+      for (String callers : options.list("--callers", "200,v200")) {
         measure(callers);
       }
     } finally {
@@ -131,14 +114,12 @@ public final class NetworkSpeed {
         RedisCommands<String, String> commands = client.connect().sync();
         yield new Subject(commands::get, commands::set, client::shutdown);
       }
-      case "readme" -> ours(nodes, README);
-      case "auto-64" ->
-          ours(nodes, README + "&sharedConnections=auto&pool.maxTotal=64&pool.maxIdle=64");
-      case "recommended" -> ours(nodes, README + "&" + RECOMMENDED);
+      case "defaults" -> ours(nodes, DEFAULTS);
+      case "preset" -> ours(nodes, "preset=standard");
       default ->
           name.startsWith(POOLED_JEDIS)
               ? jedis(master, Integer.parseInt(name.substring(POOLED_JEDIS.length())))
-              : ours(nodes, README + "&" + name);
+              : ours(nodes, DEFAULTS + "&" + name);
     };
   }
 
@@ -168,66 +149,34 @@ public final class NetworkSpeed {
       System.out.println(callers + " needs Java 21 or later. Set --jdk");
       return;
     }
-    List<Integer> writePercents = list("--writes", "20,80").stream().map(Integer::valueOf).toList();
+    List<Integer> writePercents =
+        options.list("--writes", "20,80").stream().map(Integer::valueOf).toList();
+    int turnMillis = options.number("--turn", 400);
     try (Crowd crowd = new Crowd(Integer.parseInt(callers.replace("v", "")), threads.get())) {
       for (int writePercent : writePercents) {
-        for (int round = 0; round < number("--warm-up", 6); round++) {
-          rounds(crowd, writePercent, 1);
-          awaitCompiler();
-        }
+        Rounds.warmUp(crowd, calls(writePercent), options.number("--warm-up", 6), turnMillis);
       }
       for (int writePercent : writePercents) {
-        Map<String, List<Crowd.Turn>> turns = rounds(crowd, writePercent, number("--rounds", 8));
-        turns.forEach(
-            (name, own) ->
-                System.out.printf(
-                    "%-7s %4d %% %,9.0f %8.1f %8.1f  %-24s %s%n",
-                    callers,
-                    writePercent,
-                    median(own, Crowd.Turn::perSecond),
-                    median(own, Crowd.Turn::p99Millis),
-                    median(own, Crowd.Turn::cpuMicros),
-                    turns.containsKey(LETTUCE) ? ratio(own, turns.get(LETTUCE)) : "",
-                    name));
+        Rounds rounds =
+            Rounds.run(crowd, calls(writePercent), options.number("--rounds", 8), turnMillis);
+        for (String name : subjects.keySet()) {
+          System.out.printf(
+              "%-7s %4d %% %,9.0f %8.1f %8.1f  %-24s %s%n",
+              callers,
+              writePercent,
+              rounds.median(name, Crowd.Turn::perSecond),
+              rounds.median(name, Crowd.Turn::p99Millis),
+              rounds.median(name, Crowd.Turn::cpuMicros),
+              subjects.containsKey(LETTUCE) ? Turns.withInterval(rounds.ratios(name, LETTUCE)) : "",
+              name);
+        }
       }
     }
   }
 
-  /** Hundreds of callers starve the JIT compiler, which would then run during the measurement. */
-  private static void awaitCompiler() throws InterruptedException {
-    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-    long before;
-    do {
-      before = compiler.getTotalCompilationTime();
-      Thread.sleep(500);
-    } while (compiler.getTotalCompilationTime() - before > 50);
-  }
-
-  private Map<String, List<Crowd.Turn>> rounds(Crowd crowd, int writePercent, int rounds)
-      throws InterruptedException {
-    Map<String, List<Crowd.Turn>> turns = new LinkedHashMap<>();
-    List<String> order = new ArrayList<>(subjects.keySet());
-    for (int round = 0; round < rounds; round++) {
-      for (String name : order) {
-        Subject subject = subjects.get(name);
-        turns
-            .computeIfAbsent(name, any -> new ArrayList<>())
-            .add(crowd.turn(caller -> subject.call(writePercent), number("--turn", 400)));
-      }
-      Collections.reverse(order);
-    }
-    return turns;
-  }
-
-  private static double median(List<Crowd.Turn> turns, Function<Crowd.Turn, Double> measurement) {
-    return Turns.median(turns.stream().map(measurement).toList());
-  }
-
-  /** Compares only turns of the same round. */
-  private static String ratio(List<Crowd.Turn> own, List<Crowd.Turn> other) {
-    return Turns.withInterval(
-        IntStream.range(0, own.size())
-            .mapToObj(i -> own.get(i).perSecond() / other.get(i).perSecond())
-            .toList());
+  private Map<String, IntConsumer> calls(int writePercent) {
+    Map<String, IntConsumer> calls = new LinkedHashMap<>();
+    subjects.forEach((name, subject) -> calls.put(name, caller -> subject.call(writePercent)));
+    return calls;
   }
 }
