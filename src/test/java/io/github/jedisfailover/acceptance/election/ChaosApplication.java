@@ -5,7 +5,6 @@ import io.github.jedisfailover.acceptance.election.ChaosWrite.Command;
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
@@ -14,6 +13,7 @@ import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testsupport.ServingJvm;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,12 +28,16 @@ final class ChaosApplication {
   /** Empty if the setting is not used. */
   static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
 
+  static final boolean PRESET = Boolean.getBoolean("chaos.preset");
+
+  private static final String SCRIPT = "return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))";
   private static final int WRITERS = 2;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
   private static final int TURNS_PER_LIST = 200;
   private static final long TIME_TO_LIVE_MILLIS = 500;
 
   private final RedisFailoverClient client;
+  private volatile String digest = "";
 
   /** What a client reports of itself. The master is empty and the epoch is -1 while it starts. */
   record Status(boolean leads, long epoch, String master, HealthStatus health, String reasons) {
@@ -59,17 +63,22 @@ final class ChaosApplication {
         RedisFailoverClient.builder()
             .clientName(name)
             .nodes(nodes)
-            .election(ElectionMode.NODES)
-            .settings(
-                UNREACHABLE_AFTER.isEmpty()
-                    ? Map.of("downAfter", "1s")
-                    : Map.of("downAfter", "10s", "unreachableAfter", UNREACHABLE_AFTER))
+            .settings(failoverSettings())
             .copies(1)
             .durability(Durability.REPLICATED)
             .callTimeout(Duration.ofSeconds(5))
             .startTimeout(Duration.ofMinutes(5))
             .jmx(false)
             .build();
+  }
+
+  private static Map<String, String> failoverSettings() {
+    if (PRESET) {
+      return Map.of("preset", "standard", "downAfter", "10s");
+    }
+    return UNREACHABLE_AFTER.isEmpty()
+        ? Map.of("election", "nodes", "downAfter", "1s")
+        : Map.of("election", "nodes", "downAfter", "10s", "unreachableAfter", UNREACHABLE_AFTER);
   }
 
   /**
@@ -119,8 +128,18 @@ final class ChaosApplication {
       String list = writer + ":list:" + turn / TURNS_PER_LIST;
       String element = Long.toString(turn);
       String key = writer + ":key:" + turn;
-      call(Command.RPUSH, list, turn, () -> client.rpush(list, element));
-      if (!call(Command.INCR, key, turn, () -> client.incr(key))) {
+      boolean plain = !PRESET || turn % 3 == 0;
+      boolean byDigest = turn % 3 == 2;
+      call(
+          Command.RPUSH,
+          list,
+          turn,
+          () -> plain ? client.rpush(list, element) : script(byDigest, list, "RPUSH", element));
+      if (!call(
+          Command.INCR,
+          key,
+          turn,
+          () -> plain ? client.incr(key) : script(byDigest, key, "INCR"))) {
         continue;
       }
       if (turn % 2 == 0) {
@@ -129,6 +148,17 @@ final class ChaosApplication {
         call(Command.PEXPIRE, key, turn, () -> client.pexpire(key, TIME_TO_LIVE_MILLIS));
       }
     }
+  }
+
+  /** Loads the script only once, so the client must load it again on a node that lacks it. */
+  private long script(boolean byDigest, String key, String... command) {
+    if (!byDigest) {
+      return (Long) client.eval(SCRIPT, List.of(key), List.of(command));
+    }
+    if (digest.isEmpty()) {
+      digest = client.scriptLoad(SCRIPT);
+    }
+    return (Long) client.evalsha(digest, List.of(key), List.of(command));
   }
 
   /** Returns whether the write was acknowledged. */

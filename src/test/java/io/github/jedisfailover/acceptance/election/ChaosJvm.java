@@ -54,6 +54,7 @@ final class ChaosJvm implements AutoCloseable {
     launcher.addAll(
         ServingJvm.java(
             "-Dha.log=" + System.getProperty("ha.log", "INFO"),
+            "-Dchaos.preset=" + ChaosApplication.PRESET,
             "-Dchaos.unreachableAfter=" + ChaosApplication.UNREACHABLE_AFTER));
     List<String> arguments = List.of(toString(), nodes);
     Path log = logs.resolve(this + ".log");

@@ -38,6 +38,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
  * server of embedded-redis. Partitions are left out unless the test has root and iptables. {@code
  * -Dchaos.unreachableAfter=3s} adds that setting, and raises {@code downAfter} from 1 s to 10 s.
+ * {@code -Dchaos.preset=true} does the same through the preset {@code standard}, and sends two
+ * thirds of the {@code RPUSH} and {@code INCR} commands in scripts.
  */
 @Tag("random")
 class ElectionChaosIT {
