@@ -32,7 +32,7 @@ class NativeImageMetadataTest {
       Set.of("internal.program.sentinel", "internal.program.cli", "integration.spring");
 
   /** No image has the agent's class, and that is what the question is for. */
-  private static final String AGENT = HA + ".integration.opentelemetry.AgentCheck";
+  private static final String AGENT = HA + ".internal.base.jedis.AgentCheck";
 
   private static final String LOOKS_UP =
       "java\\.lang\\.Class\\.(forName|getResource.*|get(Declared)?(Method|Constructor|Field)s?)"

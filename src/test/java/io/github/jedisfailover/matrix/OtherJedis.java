@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Jedis releases that Spring Boot 3.5, 4.0 and 4.1 use. The build copies their jars. */
-final class OtherJedis {
+public final class OtherJedis {
   private static final List<String> RELEASES = List.of("6.0.0", "7.0.0", "7.4.1");
   private static final Path JARS = Path.of("target", "jedis-releases").toAbsolutePath();
 
   private OtherJedis() {}
 
   /** Returns the current class path with the Jedis jar of each release, oldest first. */
-  static Stream<String> classPaths() {
+  public static Stream<String> classPaths() {
     return RELEASES.stream().map(release -> with(JARS.resolve("jedis-" + release + ".jar")));
   }
 

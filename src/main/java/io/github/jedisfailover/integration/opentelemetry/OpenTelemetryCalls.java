@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.opentelemetry;
 
+import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
@@ -77,7 +78,7 @@ public final class OpenTelemetryCalls implements CallObserver {
    */
   public static CallObserver of(OpenTelemetry openTelemetry) {
     Objects.requireNonNull(openTelemetry, "openTelemetry");
-    return of(openTelemetry, AgentCheck.ofThisJvm().makesSpansOfJedis());
+    return of(openTelemetry, JavaAgents.openTelemetryTracesJedis());
   }
 
   static CallObserver of(OpenTelemetry openTelemetry, boolean agent) {

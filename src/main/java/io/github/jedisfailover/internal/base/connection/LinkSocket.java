@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
@@ -65,7 +66,10 @@ public final class LinkSocket {
    */
   public Connection connect() {
     try {
-      Connection connection = new Connection(new OneSocket(), config);
+      Connection connection =
+          JavaAgents.PRESENT
+              ? new UntracedConnection(new OneSocket(), config)
+              : new Connection(new OneSocket(), config);
       greeting.accept(connection);
       return connection;
     } catch (JedisException | Error e) {

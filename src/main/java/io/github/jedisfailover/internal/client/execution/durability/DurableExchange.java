@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
+import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.Resp3PairReplies;
 import org.jspecify.annotations.NullMarked;
@@ -82,6 +83,12 @@ public final class DurableExchange {
     if (connection.mayNeedPreparation(command)) {
       return executeInJedis(command);
     }
+    return JavaAgents.PRESENT
+        ? connection.inAgentSpan(command.getArguments(), () -> exchange(command), e -> false)
+        : exchange(command);
+  }
+
+  private <T> T exchange(CommandObject<T> command) {
     CommandArguments arguments = command.getArguments();
     send(arguments);
     Object reply = arguments.isBlocking() ? receiveBlocking() : receive();

@@ -1,13 +1,18 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
+import io.github.jedisfailover.internal.base.jedis.AgentSpan;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
+import io.github.jedisfailover.internal.base.jedis.ConnectionFields;
+import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -16,6 +21,7 @@ import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisCredentials;
+import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -48,6 +54,7 @@ public final class NodeConnection extends Connection {
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
   private CheckedWrites checked; // null unless somebody looks after its writes
   private boolean inMany;
+  private boolean untraced = true; // True during the handshake and a PING.
   private boolean blocking; // Whether the last command was a blocking one.
   private boolean imported; // only touched by the borrower
   private int usualTimeout = -1; // unless the present one is shorter
@@ -141,6 +148,7 @@ public final class NodeConnection extends Connection {
 
   public void openedAt(long nanos) {
     openedNanos = nanos;
+    untraced = false;
     leftovers = new DirtyState(); // what was sent so far made it what it is
   }
 
@@ -157,9 +165,30 @@ public final class NodeConnection extends Connection {
   @Override
   public <T> T executeCommand(CommandObject<T> command) {
     CommandObject<T> read = Resp3PairReplies.of(command);
-    return checked == null
-        ? super.executeCommand(read)
-        : checked.whole(() -> super.executeCommand(read));
+    return checked == null ? execute(read) : checked.whole(() -> execute(read));
+  }
+
+  private <T> T execute(CommandObject<T> command) {
+    if (!hidesFromAgents(command.getArguments())) {
+      return super.executeCommand(command);
+    }
+    try { // Neither a query of the handshake nor a diverted command blocks or has hooks.
+      return command.getBuilder().build(executeCommand(command.getArguments()));
+    } finally {
+      if (!untraced) {
+        AgentSpan.end();
+      }
+    }
+  }
+
+  /** See {@link AgentSpan#around}. Any thread may call it. */
+  public <T> T inAgentSpan(
+      CommandArguments command, Supplier<T> exchange, Predicate<RuntimeException> diverts) {
+    return AgentSpan.around(socket, socket.outer(), command, exchange, diverts);
+  }
+
+  private boolean hidesFromAgents(CommandArguments command) {
+    return JavaAgents.PRESENT && (untraced || AgentSpan.covers(command));
   }
 
   /**
@@ -361,6 +390,8 @@ public final class NodeConnection extends Connection {
    */
   @Override
   public boolean ping() {
+    boolean before = untraced;
+    untraced = true;
     try {
       return super.ping();
     } catch (JedisDataException e) {
@@ -368,6 +399,8 @@ public final class NodeConnection extends Connection {
         return true;
       }
       throw e;
+    } finally {
+      untraced = before;
     }
   }
 
@@ -432,6 +465,12 @@ public final class NodeConnection extends Connection {
     socket.onSilence(action);
   }
 
+  /** Works as in Jedis, whose method OpenTelemetry's agent would trace during the handshake. */
+  @Override
+  public void sendCommand(ProtocolCommand command, byte[]... arguments) {
+    sendCommand(new CommandArguments(command).addObjects((Object[]) arguments));
+  }
+
   @Override
   public void sendCommand(CommandArguments command) {
     if (spent && DirtyState.unsubscribes(command)) {
@@ -456,7 +495,7 @@ public final class NodeConnection extends Connection {
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
-      write(command);
+      write(command, hidesFromAgents(command));
     } catch (RuntimeException | Error e) {
       setBroken(); // the next command would follow a half one
       throw e;
@@ -490,13 +529,17 @@ public final class NodeConnection extends Connection {
 
   /** Sends what is no command of the borrower's; {@link #questions} has the answer. */
   public void ask(CommandArguments what) {
-    write(what);
+    write(what, JavaAgents.PRESENT);
   }
 
-  private void write(CommandArguments command) {
+  private void write(CommandArguments command, boolean hidden) {
     request.sent();
     try {
-      super.sendCommand(command);
+      if (hidden) {
+        ConnectionFields.sendUntraced(this, command);
+      } else {
+        super.sendCommand(command);
+      }
     } catch (JedisConnectionException e) {
       throw recorded(e);
     }

@@ -44,12 +44,22 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private volatile boolean ready;
   private volatile boolean cut;
   private volatile WatchedSocket socket;
+  private volatile HostAndPort mapped;
   private volatile Socket outer; // with TLS, if there is any
 
   public NodeSocket(HostAndPort node, JedisClientConfig config, LiveConnections live) {
     super(node, config);
     this.config = config;
     this.live = live;
+  }
+
+  /** Calls the application's mapper only once, although an agent asks for each multiplexed call. */
+  @Override
+  protected HostAndPort getSocketHostAndPort() {
+    if (mapped == null) {
+      mapped = super.getSocketHostAndPort();
+    }
+    return mapped;
   }
 
   @Override

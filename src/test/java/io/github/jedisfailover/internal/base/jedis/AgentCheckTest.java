@@ -1,9 +1,7 @@
-package io.github.jedisfailover.integration.opentelemetry;
+package io.github.jedisfailover.internal.base.jedis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.metrics.CallObserver;
-import io.opentelemetry.api.OpenTelemetry;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +30,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void withTheAgentNothingIsObserved() {
+  void thisJvmHasNoAgent() {
     assertThat(AgentCheck.ofThisJvm().present()).isFalse();
-    assertThat(OpenTelemetryCalls.of(OpenTelemetry.noop(), true)).isSameAs(CallObserver.NONE);
-    assertThat(OpenTelemetryCalls.of(OpenTelemetry.noop())).isNotSameAs(CallObserver.NONE);
   }
 }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.opentelemetry;
+package io.github.jedisfailover.internal.base.jedis;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,0 +1,73 @@
+package io.github.jedisfailover.internal.base.jedis;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.net.Socket;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.util.RedisInputStream;
+import redis.clients.jedis.util.RedisOutputStream;
+
+/**
+ * Separates the sending of a command from the method that Java agents trace. Jedis has no accessor
+ * for the streams of a connection. It must only be used if {@link JavaAgents#PRESENT} is true.
+ */
+@NullMarked
+public final class ConnectionFields {
+  /** The buffer must hold the longest number that the protocol writes. */
+  private static final int BUFFER_BYTES = 64;
+
+  private static final @Nullable VarHandle SOCKET = field("socket", Socket.class);
+  private static final @Nullable VarHandle INPUT = field("inputStream", RedisInputStream.class);
+  private static final @Nullable VarHandle OUTPUT = field("outputStream", RedisOutputStream.class);
+
+  private ConnectionFields() {}
+
+  private static @Nullable VarHandle field(String name, Class<?> type) {
+    try {
+      return MethodHandles.privateLookupIn(Connection.class, MethodHandles.lookup())
+          .findVarHandle(Connection.class, name, type);
+    } catch (ReflectiveOperationException e) {
+      return null; // With such a version of Jedis, traces are incomplete but calls work.
+    }
+  }
+
+  static boolean areAccessible() {
+    return SOCKET != null && INPUT != null && OUTPUT != null;
+  }
+
+  /** Works like {@link Connection#sendCommand(CommandArguments)}, but no agent sees the command. */
+  public static void sendUntraced(Connection connection, CommandArguments command) {
+    try {
+      connection.connect();
+      if (connection.isBroken()) {
+        throw new JedisConnectionException("Attempting to write to a broken connection.");
+      }
+      Protocol.sendCommand(
+          (RedisOutputStream) Objects.requireNonNull(OUTPUT).get(connection), command);
+    } catch (RuntimeException | Error e) {
+      connection.setBroken();
+      throw e;
+    }
+  }
+
+  /**
+   * Makes a connection discard its commands.
+   *
+   * @param peer the socket whose address agents report; it is not used for I/O
+   */
+  static void discardCommands(Connection connection, Socket peer) {
+    Objects.requireNonNull(SOCKET).set(connection, peer);
+    Objects.requireNonNull(INPUT)
+        .set(connection, new RedisInputStream(InputStream.nullInputStream(), 1));
+    Objects.requireNonNull(OUTPUT)
+        .set(connection, new RedisOutputStream(OutputStream.nullOutputStream(), BUFFER_BYTES));
+  }
+}

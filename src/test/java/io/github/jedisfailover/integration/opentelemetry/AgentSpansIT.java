@@ -1,0 +1,157 @@
+package io.github.jedisfailover.integration.opentelemetry;
+
+import static io.github.jedisfailover.integration.opentelemetry.MultiplexedProgram.CALLS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.matrix.OtherJedis;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.json.JSONArray;
+import org.json.JSONObject;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** OpenTelemetry's agent sees each multiplexed call once, and none of the library's commands. */
+class AgentSpansIT {
+  private static final Path AGENT =
+      Path.of("target", "opentelemetry-agent", "opentelemetry-javaagent.jar");
+  private static final String EXPORTED = "OtlpJsonLoggingSpanExporter - ";
+  private static final int STATUS_ERROR = 2;
+  private static final int KIND_CLIENT = 3;
+
+  @TempDir Path directory;
+
+  /** The trace is the name of the parent span, or empty. */
+  private record Span(String trace, String name, String server, boolean failed, long millis) {}
+
+  @ParameterizedTest(name = "oldest Jedis: {0}")
+  @ValueSource(booleans = {false, true})
+  void eachCallHasOneSpanAndAnIdleLeaderHasNone(boolean oldest) throws IOException {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      RedisNode master = group.master();
+      master.command("SET", "text", "no number");
+      master.command("SETRANGE", "large", "2000000", "end");
+
+      List<Span> spans = run(group, oldest);
+
+      Map<String, List<Span>> traces = spans.stream().collect(Collectors.groupingBy(Span::trace));
+      SoftAssertions softly = new SoftAssertions();
+      softly.assertThat(traces.get("")).as("outside the program's traces").isNull();
+      for (String trace : List.of("write", "error", "replicated", oldest ? "write" : "template")) {
+        softly
+            .assertThat(traces.get(trace))
+            .as(trace)
+            .hasSize(CALLS)
+            .allMatch(s -> s.name().equals("INCR") && s.failed() == trace.equals("error"))
+            .allMatch(s -> s.server().equals(master.address().toString()));
+      }
+      // A read that a replica is too far behind for is sent again, and each attempt has a span.
+      softly.assertThat(traces.get("guarded")).allMatch(s -> s.name().matches("INCR|STRLEN"));
+      for (RedisNode node : group.nodes()) {
+        softly
+            .assertThat(traces.get("guarded"))
+            .filteredOn(s -> s.name().equals("STRLEN"))
+            .filteredOn(s -> s.server().equals(node.address().toString()))
+            .hasSize((int) node.calls("strlen"));
+      }
+      softly.assertThat(group.replicas()).anyMatch(replica -> replica.calls("strlen") > 0);
+      softly.assertThat(master.calls("get")).as("sent again on the pool").isGreaterThan(1);
+      softly.assertThat(traces.get("diverted")).hasSize(1).noneMatch(Span::failed);
+      softly
+          .assertThat(traces.get("slow"))
+          .anyMatch(
+              s -> s.name().equals("INCR") && s.millis() > MultiplexedProgram.PAUSE_MILLIS / 10);
+      softly.assertAll();
+    }
+  }
+
+  private List<Span> run(RedisGroup group, boolean oldest) throws IOException {
+    Path output = directory.resolve("output");
+    List<String> command =
+        ChildJvm.commandWith(
+            oldest ? OtherJedis.classPaths().findFirst().orElseThrow() : ChildJvm.classPath(),
+            "-javaagent:" + AGENT,
+            "-Dotel.traces.exporter=logging-otlp",
+            "-Dotel.metrics.exporter=none",
+            "-Dotel.logs.exporter=none");
+    command.add(MultiplexedProgram.class.getName());
+    command.add(
+        Stream.of(group.addresses()).map(NodeAddress::toString).collect(Collectors.joining(",")));
+    command.add(Boolean.toString(!oldest));
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      await()
+          .until(
+              () ->
+                  !process.isAlive() || Files.readString(output).contains(MultiplexedProgram.IDLE));
+      RedisNode replica = group.replicas().get(0);
+      long heartbeats = replica.calls("publish");
+      await().until(() -> !process.isAlive() || replica.calls("publish") > heartbeats + 3);
+      process.getOutputStream().close();
+      await().until(() -> !process.isAlive());
+      assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+      return clientSpans(Files.readAllLines(output));
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private static List<Span> clientSpans(List<String> lines) {
+    List<JSONObject> all =
+        lines.stream()
+            .filter(line -> line.contains(EXPORTED))
+            .map(line -> new JSONObject(line.substring(line.indexOf(EXPORTED) + EXPORTED.length())))
+            .flatMap(batch -> objects(batch, "scopeSpans"))
+            .flatMap(scope -> objects(scope, "spans"))
+            .toList();
+    Map<String, String> names = new HashMap<>();
+    all.forEach(span -> names.put(span.getString("spanId"), span.getString("name")));
+    List<Span> spans = new ArrayList<>();
+    for (JSONObject span : all) {
+      if (span.getInt("kind") == KIND_CLIENT) {
+        spans.add(
+            new Span(
+                names.getOrDefault(span.optString("parentSpanId"), ""),
+                span.getString("name"),
+                attribute(span, "server.address") + ":" + attribute(span, "server.port"),
+                span.getJSONObject("status").optInt("code") == STATUS_ERROR,
+                (span.getLong("endTimeUnixNano") - span.getLong("startTimeUnixNano")) / 1_000_000));
+      }
+    }
+    return spans;
+  }
+
+  private static String attribute(JSONObject span, String key) {
+    return objects(span, "attributes")
+        .filter(attribute -> attribute.getString("key").equals(key))
+        .flatMap(attribute -> attribute.getJSONObject("value").toMap().values().stream())
+        .map(Object::toString)
+        .collect(Collectors.joining());
+  }
+
+  private static Stream<JSONObject> objects(JSONObject parent, String key) {
+    JSONArray array = parent.getJSONArray(key);
+    return IntStream.range(0, array.length()).mapToObj(array::getJSONObject);
+  }
+}
