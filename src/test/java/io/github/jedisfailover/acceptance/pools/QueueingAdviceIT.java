@@ -88,7 +88,9 @@ class QueueingAdviceIT {
 
       assertThat(log.with(ADVICE))
           .hasSize(2)
-          .allSatisfy(line -> assertThat(line).contains("pool.maxTotal is 1", "sharedConnections"));
+          .allSatisfy(line -> assertThat(line).contains("sharedConnections: all"));
+      assertThat(log.with("[pooled-master] " + ADVICE).get(0)).contains("pool.maxTotal is 1");
+      assertThat(log.with("[shared-master] " + ADVICE).get(0)).contains("sharedWriteLimit is 1");
     }
   }
 }

@@ -2,12 +2,13 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.client.pool.history.LargeKeys;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,22 +19,29 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Multiplexing {
-  private static final int SLOTS = 4_096;
-  private static final long LARGE_NANOS = 600_000_000_000L;
-
   private final FailoverMetrics metrics;
   private final TimeoutWatch timeouts;
+  private final OptionalInt writeLimit;
+  private final LargeKeys largeKeys = new LargeKeys();
   private final LongAdder calls = new LongAdder();
   private final LongAdder batches = new LongAdder();
   private final LongAdder pooled = new LongAdder();
   private final QueueingAdvice advice = new QueueingAdvice();
   private volatile @Nullable DaemonThreads threads; // Null until the client starts.
-  // By key hash; null until a value is large.
-  private volatile @Nullable AtomicLongArray largeUntil;
 
-  Multiplexing(FailoverMetrics metrics, TimeoutWatch timeouts) {
+  Multiplexing(FailoverMetrics metrics, TimeoutWatch timeouts, OptionalInt writeLimit) {
     this.timeouts = timeouts;
     this.metrics = metrics;
+    this.writeLimit = writeLimit;
+  }
+
+  /** Returns the limit for writes in flight on one shared connection to this node. */
+  int writeLimit(NodePool pool) {
+    return writeLimit.orElse(pool.mostLent());
+  }
+
+  public LargeKeys largeKeys() {
+    return largeKeys;
   }
 
   public QueueingAdvice advice() {
@@ -69,27 +77,6 @@ public final class Multiplexing {
 
   private static String tag(NodeRole role) {
     return role == NodeRole.MASTER ? "master" : "replica";
-  }
-
-  /** Sends the calls for this key, and for keys with the same slot, to the pool for ten minutes. */
-  public void noteLarge(int keyHash, long now) {
-    AtomicLongArray slots = largeUntil;
-    if (slots == null) {
-      slots = new AtomicLongArray(SLOTS);
-      largeUntil = slots; // A key that a race loses is recorded by its next call.
-    }
-    slots.set(Math.floorMod(keyHash, SLOTS), now + LARGE_NANOS | 1);
-  }
-
-  public boolean knowsLarge() {
-    return largeUntil != null;
-  }
-
-  /** Returns whether a recent call for this key had a large value. */
-  public boolean isLarge(int keyHash, long now) {
-    AtomicLongArray slots = largeUntil;
-    long until = slots == null ? 0 : slots.get(Math.floorMod(keyHash, SLOTS));
-    return until != 0 && until - now > 0;
   }
 
   @Override

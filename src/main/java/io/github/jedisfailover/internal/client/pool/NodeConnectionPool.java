@@ -121,7 +121,7 @@ final class NodeConnectionPool extends ConnectionPool {
   private boolean isBack(Connection connection) {
     boolean back = connection instanceof NodeConnection known && known.isBack();
     if (back) {
-      owner.longReads().returned((NodeConnection) connection);
+      owner.longReads().end(connection);
       owner.meter().back((NodeConnection) connection);
     }
     return back;

@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.LongReads;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
@@ -28,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
@@ -62,8 +64,7 @@ public final class NodePool {
   private final LoginHistory logins;
   private final MonotonicClock clock;
   private final Multiplexing sharing;
-  private final SharedSlot shared;
-  private final SharedSlot sharedByDurable;
+  private final List<SharedSlot> slots; // By the ordinal of their use.
   private final FairLoans<Connection> loans;
   private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
   private final AtomicInteger held = new AtomicInteger();
@@ -132,9 +133,11 @@ public final class NodePool {
     longReads = new LongReads(live.evidence(), clock);
     probe = new NodeProbe(this, live, timeouts, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
-    shared = new SharedSlot(this, factory, live, sharing, clock, false);
-    sharedByDurable = new SharedSlot(this, factory, live, sharing, clock, true);
-    retirement = new Retirement(pool, live, loans, List.of(shared, sharedByDurable), timeouts);
+    slots =
+        Stream.of(SharedUse.values())
+            .map(use -> new SharedSlot(this, factory, live, sharing, clock, use))
+            .toList();
+    retirement = new Retirement(pool, live, loans, slots, timeouts);
     live.evidence().onExpected(probe::expectReply);
     timeouts.addTimer(probe);
   }
@@ -340,11 +343,10 @@ public final class NodePool {
   /**
    * The connection that many callers use at once; {@code null} if there is none at the moment.
    *
-   * @param durable for writes that wait for their copies
    * @param always else only while there are more callers than the pool has connections for
    */
-  public SharedConnection shared(boolean durable, boolean always, long now) {
-    return isDemoted() ? null : (durable ? sharedByDurable : shared).get(always, now);
+  public SharedConnection shared(SharedUse use, boolean always, long now) {
+    return isDemoted() ? null : slots.get(use.ordinal()).get(always, now);
   }
 
   public Multiplexing sharing() {
@@ -352,12 +354,12 @@ public final class NodePool {
   }
 
   Stream<SharedConnection> allShared() {
-    return Stream.concat(shared.open().stream(), sharedByDurable.open().stream());
+    return slots.stream().flatMap(slot -> slot.open().stream());
   }
 
   /** For people, to follow other words; empty while there is none. */
   String describeShared() {
-    return shared.describe() + sharedByDurable.describe();
+    return slots.stream().map(SharedSlot::describe).collect(Collectors.joining());
   }
 
   /** How many connections it lends at most. */

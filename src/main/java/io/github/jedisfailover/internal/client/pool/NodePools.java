@@ -94,7 +94,7 @@ public final class NodePools implements AutoCloseable {
     this.metrics = metrics;
     this.witness = witness;
     timeouts.callTimeout(config.callTimeout());
-    sharing = new Multiplexing(metrics, timeouts);
+    sharing = new Multiplexing(metrics, timeouts, config.sharedWriteLimit());
     retired =
         new RetiredPools(
             config.clientName(), clock, (pool, open) -> onCut.accept(pool.address(), open));

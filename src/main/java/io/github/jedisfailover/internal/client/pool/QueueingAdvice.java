@@ -29,6 +29,8 @@ public final class QueueingAdvice {
     if (!logged && connection.hasServedWithoutBlocking() && pool.waiting() > 0) {
       record(
           pool,
+          "pool.maxTotal",
+          pool.mostLent(),
           queueing ->
               queueing.servedByPool(
                   System.identityHashCode(connection), pool.mostLent(), clock.nanos()));
@@ -38,12 +40,16 @@ public final class QueueingAdvice {
   /** Records a successful write behind which others had to wait on a shared connection. */
   public void reachedWriteLimit(NodePool pool, long now) {
     if (!logged) {
-      record(pool, queueing -> queueing.servedAtWriteLimit(now));
+      record(
+          pool,
+          "sharedWriteLimit",
+          pool.sharing().writeLimit(pool),
+          queueing -> queueing.servedAtWriteLimit(now));
     }
   }
 
   /** A sample of the calls is enough, so no caller waits for the lock. */
-  private void record(NodePool pool, Consumer<SustainedQueueing> call) {
+  private void record(NodePool pool, String setting, int limit, Consumer<SustainedQueueing> call) {
     if (!lock.tryLock()) {
       return;
     }
@@ -58,11 +64,13 @@ public final class QueueingAdvice {
       lock.unlock();
     }
     log.warn(
-        "[{}] calls keep queueing for the healthy node {}, because pool.maxTotal is {}. The"
-            + " recommended settings are sharedConnections: on, with pool.maxTotal and"
-            + " pool.maxIdle at the number of concurrent calls",
+        "[{}] calls keep queueing for the healthy node {}, because {} is {}. The"
+            + " recommended settings are sharedConnections: all, with sharedWriteLimit at the"
+            + " number of concurrent calls. For calls that cannot be multiplexed, raise"
+            + " pool.maxTotal and pool.maxIdle",
         pool.meter().name(),
         pool.address(),
-        pool.mostLent());
+        setting,
+        limit);
   }
 }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.SharedNodeSocket;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.topology.NodeRole;
 import java.io.IOException;
 import java.util.Optional;
@@ -37,29 +38,26 @@ final class SharedSlot {
   private final NodeDialler dialler;
   private final Multiplexing multiplexing;
   private final MonotonicClock clock;
-  private final boolean replicated;
+  private final SharedUse use;
   private final AtomicBoolean opening = new AtomicBoolean();
   private volatile @Nullable SharedConnection current; // Null until the first one is open.
   private volatile long openedAt;
   private volatile long pause = BACKOFF.firstNanos();
   private volatile long crowdedAt;
 
-  /**
-   * @param replicated whether the connection carries writes that wait for replicas
-   */
   SharedSlot(
       NodePool pool,
       NodeConnectionFactory factory,
       LiveConnections live,
       Multiplexing multiplexing,
       MonotonicClock clock,
-      boolean replicated) {
+      SharedUse use) {
     this.pool = pool;
     this.factory = factory;
     this.live = live;
     this.multiplexing = multiplexing;
     this.clock = clock;
-    this.replicated = replicated;
+    this.use = use;
     dialler = new NodeDialler(pool, factory);
     openedAt = clock.nanos() - 2 * BACKOFF.longestNanos();
     crowdedAt = openedAt;
@@ -142,11 +140,12 @@ final class SharedSlot {
 
   /** Offers the connection to callers. */
   private SharedConnection share(NodeConnection connection) throws IOException {
+    boolean writes = pool.role() == NodeRole.MASTER && use != SharedUse.COLLECTIONS;
     SharedConnection shared =
         new SharedConnection(
             new SharedNodeSocket(connection, live),
-            pool.role() == NodeRole.MASTER ? pool.mostLent() : 0,
-            replicated,
+            writes ? multiplexing.writeLimit(pool) : 0,
+            use == SharedUse.REPLICATED,
             clock,
             this::sent);
     current = shared;
@@ -176,10 +175,6 @@ final class SharedSlot {
 
   /** Describes the connection for the dump; empty while there is none. */
   String describe() {
-    return open()
-        .map(
-            shared ->
-                "; shared connection" + (replicated ? " of replicated writes: " : ": ") + shared)
-        .orElse("");
+    return open().map(shared -> "; " + use.label() + ": " + shared).orElse("");
   }
 }

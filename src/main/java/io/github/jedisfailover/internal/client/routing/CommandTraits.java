@@ -199,6 +199,18 @@ public final class CommandTraits {
     /** The command may use a shared connection if it has no count argument. */
     MULTIPLEXED_WITHOUT_COUNT(Match.CONSTANT, "LPOP RPOP SPOP SRANDMEMBER ZPOPMAX ZPOPMIN"),
 
+    /** The command runs a script that may write. */
+    MULTIPLEXED_SCRIPT(Match.CONSTANT, "EVAL EVALSHA FCALL"),
+
+    /** The command reads one collection without a cursor, and does not block. */
+    MULTIPLEXED_COLLECTION_READ(
+        Match.CONSTANT,
+        """
+        GEOSEARCH HEXPIRETIME HGETALL HKEYS HPEXPIRETIME HPTTL HRANDFIELD HTTL HVALS LINDEX LPOS
+        LRANGE SMEMBERS SRANDMEMBER XRANGE XREVRANGE ZLEXCOUNT ZRANDMEMBER ZRANGE ZRANGEBYLEX
+        ZRANGEBYSCORE ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE
+        """),
+
     /**
      * The read's reply can change without an invalidation: it depends on time or chance, on keys
      * that are not among its arguments, or on state whose changes Redis does not report.

@@ -16,13 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.args.GeoUnit;
 import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.GetExParams;
@@ -123,9 +125,48 @@ class SharedCommandsIT {
           r -> r.xack("x", "group", new StreamEntryID(1, 1)),
           r -> r.xdel("x", new StreamEntryID(1, 1)));
 
+  /** These calls follow {@link #CALLS}. Only recent servers know all of their commands. */
+  @SuppressWarnings("deprecation")
+  private static final List<Function<UnifiedJedis, Object>> CALLS_OF_ALL =
+      List.of(
+          r -> r.zadd("z", Map.of("a", 1.0, "b", 1.0)),
+          r -> r.eval("return {1, 'two', {3}, redis.call('hget', KEYS[1], 'f')}", 1, "h"),
+          r -> r.eval("redis.setresp(3) return redis.call('hgetall', KEYS[1])", 1, "h"),
+          r -> r.eval("return redis.error_reply('BUSY the seat is taken')"),
+          r -> r.evalsha("0".repeat(40)),
+          r -> r.fcall("none", List.of("h"), List.of()),
+          r -> r.geosearch("g", "a", 1, GeoUnit.KM).get(0).getMemberByString(),
+          r -> r.hexpireTime("h", "f"),
+          r -> r.hpexpireTime("h", "f"),
+          r -> r.httl("h", "f"),
+          r -> r.hpttl("h", "f"),
+          r -> r.hgetAll("h"),
+          r -> r.hgetAll("s"),
+          r -> r.hkeys("h"),
+          r -> r.hvals("h"),
+          r -> r.hrandfieldWithValues("h", 1),
+          r -> r.lindex("m", 0),
+          r -> r.lpos("m", "a"),
+          r -> r.lrange("m", 0, -1),
+          r -> r.smembers("other"),
+          r -> r.srandmember("other", 2),
+          r -> r.xadd("x", new StreamEntryID(2, 1), Map.of("f", "v")),
+          r -> r.xrange("x", "-", "+").toString(),
+          r -> r.xrevrange("x", "+", "-").toString(),
+          r -> r.zlexcount("z", "-", "+"),
+          r -> r.zrandmemberWithScores("z", 5).size(),
+          r -> r.zrangeWithScores("z", 0, -1),
+          r -> r.zrangeByLex("z", "-", "+"),
+          r -> r.zrangeByScoreWithScores("z", 0, 9),
+          r -> r.zrevrange("z", 0, -1),
+          r -> r.zrevrangeByLex("z", "+", "-"),
+          r -> r.zrevrangeByScore("z", 9, 0));
+
   @ParameterizedTest
-  @EnumSource(names = {"RESP2", "RESP3"})
-  void multiplexedAndPooledCallsReturnTheSameResults(RedisProtocol protocol) {
+  @CsvSource({"RESP2, on", "RESP3, on", "RESP2, all", "RESP3, all"})
+  void multiplexedAndPooledCallsReturnTheSameResults(RedisProtocol protocol, String setting) {
+    // Two of the further calls are short writes.
+    int shared = CALLS.size() + ("all".equals(setting) ? CALLS_OF_ALL.size() : 2);
     SharedCounts counts = new SharedCounts();
     Set<String> run = new HashSet<>();
     try (RedisServers servers = RedisServers.open();
@@ -139,7 +180,7 @@ class SharedCommandsIT {
                 .observeCalls((client, database, name, size) -> result -> run.add(name))
                 .build()) {
       List<Object> pooled = results(redis);
-      redis.settings().change("sharedConnections", "on");
+      redis.settings().change("sharedConnections", setting);
 
       await("a round in which all share")
           .pollInSameThread()
@@ -147,18 +188,21 @@ class SharedCommandsIT {
               () -> {
                 long before = counts.shared();
                 assertThat(results(redis)).isEqualTo(pooled);
-                return counts.shared() - before == CALLS.size();
+                return counts.shared() - before == shared;
               });
     }
     assertThat(run)
         .containsAll(Trait.MULTIPLEXED.names())
-        .containsAll(Trait.MULTIPLEXED_WITHOUT_COUNT.names());
+        .containsAll(Trait.MULTIPLEXED_WITHOUT_COUNT.names())
+        .containsAll(Trait.MULTIPLEXED_SCRIPT.names())
+        .containsAll(Trait.MULTIPLEXED_COLLECTION_READ.names());
   }
 
   private static List<Object> results(UnifiedJedis redis) {
     redis.flushAll();
     List<Object> results = new ArrayList<>();
-    for (Function<UnifiedJedis, Object> call : CALLS) {
+    for (Function<UnifiedJedis, Object> call :
+        Stream.concat(CALLS.stream(), CALLS_OF_ALL.stream()).toList()) {
       try {
         results.add(call.apply(redis));
       } catch (JedisDataException e) {
@@ -173,6 +217,8 @@ class SharedCommandsIT {
     assertThat(Files.readString(Path.of("src/site/markdown/reference/client-details.md")))
         .contains(
             "| " + String.join(" ", Trait.MULTIPLEXED.names()) + " |",
-            "| " + String.join(" ", Trait.MULTIPLEXED_WITHOUT_COUNT.names()) + " |");
+            "| " + String.join(" ", Trait.MULTIPLEXED_WITHOUT_COUNT.names()) + " |",
+            "| " + String.join(" ", Trait.MULTIPLEXED_SCRIPT.names()) + " |",
+            "| " + String.join(" ", Trait.MULTIPLEXED_COLLECTION_READ.names()) + " |");
   }
 }

@@ -66,7 +66,7 @@ public final class Attempt {
       connection.limit(Deadline.replyMillis(config, false, context.clock().nanos() - start));
     }
     if (mayLeave && ReadTable.of(cost).mayOccupyNode()) {
-      lane.pool().longReads().begin(connection);
+      lane.pool().longReads().begin(connection, connection);
     }
     if (patience == 0 || !ReadTable.of(cost).limitsReply()) {
       return answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
@@ -114,7 +114,7 @@ public final class Attempt {
     int replica = rounds.replicaReplyMillis(lane);
     connection.limit(replica == 0 || left > 0 && left < replica ? left : replica);
     if (rounds.isLongRead(lane)) {
-      lane.pool().longReads().begin(connection);
+      lane.pool().longReads().begin(connection, connection);
     }
   }
 

@@ -154,7 +154,7 @@ public final class CandidateRounds {
   boolean needsOwnConnection(Lane lane) {
     return guard != null && guard.needsProbe(lane)
         || needsRoleCheck(lane)
-        || read != null && read.hasLostConnection();
+        || read != null && (read.hasLostConnection() || read.table().mayStillRun());
   }
 
   private boolean waitsFor(Lane lane) {

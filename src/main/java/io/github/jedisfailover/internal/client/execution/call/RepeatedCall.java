@@ -145,7 +145,9 @@ final class RepeatedCall<T> {
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     return shared == null
         ? Attempt.run(lane, rest(), rounds, write)
-        : shared.waitingFor(rounds.replicaReplyMillis(lane)).run(rounds.guard(), write);
+        : shared
+            .waitingFor(rounds.replicaReplyMillis(lane), rounds.isLongRead(lane))
+            .run(rounds.guard(), write);
   }
 
   private boolean isCut(RuntimeException failure) {

@@ -248,11 +248,12 @@ public final class RoutingExecutor implements CommandExecutor {
     boolean mayLeave = lane.isReplica() && table.candidates(intent) > 1;
     SharedAttempt<T> shared =
         SharedAttempt.of(context, session, lane, command, intent, start, null);
-    return shared == null
-        ? Attempt.first(context, lane, command, start, cost, mayLeave, proof)
-        : shared
-            .waitingFor(mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0)
-            .run(proof);
+    if (shared == null) {
+      return Attempt.first(context, lane, command, start, cost, mayLeave, proof);
+    }
+    boolean longRead = mayLeave && ReadTable.of(cost).mayOccupyNode();
+    int patience = mayLeave && !longRead ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
+    return shared.waitingFor(patience, longRead).run(proof);
   }
 
   private <T> RepeatedCall<T> guarded(

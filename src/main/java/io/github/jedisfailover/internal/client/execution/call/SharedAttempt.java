@@ -25,13 +25,12 @@ import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestExce
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
-import io.github.jedisfailover.internal.client.routing.CommandNames;
-import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.SharedCommands;
+import io.github.jedisfailover.internal.client.routing.SharedCommands.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -56,10 +55,12 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final Lane lane;
   private final SharedConnection shared;
   private final CommandObject<T> command;
+  private final Kind kind;
   private final SharedCall call;
 
   private final @Nullable WaitDecision queued; // Null unless the call fails fast.
   private int replicaMillis;
+  private boolean longRead;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
   private SharedAttempt(
@@ -68,6 +69,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       Lane lane,
       SharedConnection shared,
       CommandObject<T> command,
+      Kind kind,
       SharedCall call) {
     this.context = context;
     this.session = session;
@@ -75,6 +77,14 @@ final class SharedAttempt<T> implements Exchange<T> {
     this.shared = shared;
     this.command = command;
     this.call = call;
+    this.kind = kind;
+    if (kind != Kind.SHORT) {
+      call.readToEnd();
+    }
+    if (kind == Kind.COLLECTION_READ) {
+      call.holdReadsIfLate();
+      call.queueWhile(() -> !lane.pool().evidence().isUnresponsive());
+    }
     queued = context.failsFast() ? NodeChecks.untilDown(lane.pool()) : null;
     if (queued != null) {
       call.queueWhile(queued);
@@ -98,17 +108,16 @@ final class SharedAttempt<T> implements Exchange<T> {
       @Nullable DurableWrite write) {
     FailoverConfig config = context.config();
     CommandArguments arguments = command.getArguments();
-    if (config.sharedConnections() == SharedConnections.OFF
-        || !SharedCommands.contain(arguments)
-        || CommandHooks.mayBeIn(command)) {
+    Kind kind = SharedCommands.kindOf(arguments, config.sharedConnections());
+    if (kind == Kind.POOLED || CommandHooks.mayBeIn(command)) {
       return null;
     }
     Multiplexing multiplexing = lane.pool().sharing();
     long now = context.clock().nanos();
     long bytes = SharedCommands.bytes(arguments);
     if (bytes > SharedCommands.MOST_BYTES) {
-      if (arguments.getKeys().size() == 1) {
-        noteLarge(multiplexing, arguments, now); // A later read of this key will be large too.
+      if (kind == Kind.SHORT && arguments.getKeys().size() == 1) {
+        multiplexing.largeKeys().add(arguments, now); // A later read of this key will be large too.
       }
       return null;
     }
@@ -121,13 +130,16 @@ final class SharedAttempt<T> implements Exchange<T> {
                 - config.copyTimeout().plusMillis(WaitCommand.Timeouts.GRACE_MILLIS).toNanos()
             : deadline;
     boolean fits =
-        !isLarge(multiplexing, arguments, now)
+        !multiplexing.largeKeys().concern(arguments, now)
             && (!waitsForReplicas
                 || sendBy - now > 0 && context.writes().waitCommand().isAnswered());
     SharedConnection shared =
         fits
             ? lane.pool()
-                .shared(waitsForReplicas, config.sharedConnections() != SharedConnections.AUTO, now)
+                .shared(
+                    useFor(kind, waitsForReplicas),
+                    config.sharedConnections() != SharedConnections.AUTO,
+                    now)
             : null;
     if (shared == null) {
       multiplexing.bypassed(lane.pool().role());
@@ -145,7 +157,8 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (write != null) {
       call.withdrawIfLate(); // The pause may have ended the lease, and no time is left to await it.
     }
-    SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
+    SharedAttempt<T> attempt =
+        new SharedAttempt<>(context, session, lane, shared, command, kind, call);
 
     if (waitsForReplicas) {
       attempt.replicated = write;
@@ -159,20 +172,11 @@ final class SharedAttempt<T> implements Exchange<T> {
     return millis == 0 ? FOR_EVER_NANOS : millis * 1_000_000L;
   }
 
-  private static boolean isLarge(Multiplexing multiplexing, CommandArguments command, long now) {
-    return multiplexing.knowsLarge()
-        && keys(command).anyMatch(key -> multiplexing.isLarge(key, now));
-  }
-
-  private static void noteLarge(Multiplexing multiplexing, CommandArguments command, long now) {
-    keys(command).forEach(key -> multiplexing.noteLarge(key, now));
-  }
-
-  /** Returns the hashes of the keys. A raw command declares none, so its first argument is used. */
-  private static IntStream keys(CommandArguments command) {
-    return command.getKeys().isEmpty() && command.size() > 1
-        ? IntStream.of(KeyHashes.of(CommandNames.at(command, 1)))
-        : command.getKeys().stream().mapToInt(KeyHashes::of);
+  private static SharedUse useFor(Kind kind, boolean waitsForReplicas) {
+    if (waitsForReplicas) {
+      return SharedUse.REPLICATED;
+    }
+    return kind == Kind.COLLECTION_READ ? SharedUse.COLLECTIONS : SharedUse.GENERAL;
   }
 
   /**
@@ -183,6 +187,9 @@ final class SharedAttempt<T> implements Exchange<T> {
    */
   T run(ReadGuard.@Nullable Call guard, @Nullable DurableWrite write) {
     try {
+      if (longRead) {
+        lane.pool().longReads().begin(call, connection());
+      }
       T reply;
       if (guard != null) {
         reply = guard.run(lane, this);
@@ -199,6 +206,10 @@ final class SharedAttempt<T> implements Exchange<T> {
     } catch (Error e) {
       lane.released();
       throw e;
+    } finally {
+      if (longRead) {
+        lane.pool().longReads().end(call);
+      }
     }
   }
 
@@ -221,8 +232,14 @@ final class SharedAttempt<T> implements Exchange<T> {
     call.between(before, Math.max(timeoutMillis, replicaMillis), after);
   }
 
-  /** Limits the wait for a replica, unless the limit is 0. */
-  SharedAttempt<T> waitingFor(int millis) {
+  /**
+   * Prepares a read at a replica that another node could serve.
+   *
+   * @param millis the limit for the wait; 0 for none
+   * @param isLong whether the read may keep the replica from answering
+   */
+  SharedAttempt<T> waitingFor(int millis, boolean isLong) {
+    longRead = isLong;
     replicaMillis = millis;
     submit(null, 0, null);
     return this;
@@ -255,7 +272,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   public T receive() {
     State end = shared.run(call);
     if (call.wasLarge()) {
-      noteLarge(lane.pool().sharing(), arguments(), context.clock().nanos());
+      lane.pool().sharing().largeKeys().add(arguments(), context.clock().nanos());
     }
     RuntimeException failure = end == State.ANSWERED ? null : failure(end);
     boolean batched = false;
@@ -317,7 +334,9 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (call.wasInterrupted()) {
       return interrupted();
     }
-    if (replicated != null || queued != null && !queued.getAsBoolean()) {
+    if (replicated != null
+        || kind == Kind.COLLECTION_READ
+        || queued != null && !queued.getAsBoolean()) {
       return new NotMultiplexedException();
     }
     // A read has given up on an unresponsive server.

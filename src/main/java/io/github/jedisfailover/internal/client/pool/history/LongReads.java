@@ -9,15 +9,18 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The reads in flight at one replica that wait for their socket timeout, although another node
- * could serve them. Each counts until its connection returns to the pool. Thread-safe.
+ * could serve them. One on a borrowed connection counts until that returns to the pool.
+ * Thread-safe.
  */
 @NullMarked
 public final class LongReads {
   /** A slower read shows nothing about the round-trip time. */
   private static final long LONGEST_ROUND_TRIP_NANOS = 200_000_000;
 
-  /** Holds the start of the read on each connection. */
-  private final Map<NodeConnection, Long> connections = new ConcurrentHashMap<>();
+  private record Read(NodeConnection connection, long start) {}
+
+  /** The key is a borrowed connection, or a call on a shared one. */
+  private final Map<Object, Read> reads = new ConcurrentHashMap<>();
 
   private final NodeEvidence evidence;
   private final MonotonicClock clock;
@@ -30,35 +33,36 @@ public final class LongReads {
   /**
    * Has the replica probed if it stays silent. A read cannot explain a silence that preceded it.
    */
-  public void begin(NodeConnection connection) {
+  public void begin(Object key, NodeConnection connection) {
     if (!evidence.isUnresponsive()) {
       long now = clock.nanos();
-      connections.put(connection, now);
+      reads.put(key, new Read(connection, now));
       evidence.expectReply(now);
     }
   }
 
-  public void returned(NodeConnection connection) {
-    Long start = connections.remove(connection);
-    if (start != null) {
-      long nanos = clock.nanos() - start;
-      if (!connection.isBroken() && nanos < LONGEST_ROUND_TRIP_NANOS) {
+  /** Ends the read that began with this key, if there is one. */
+  public void end(Object key) {
+    Read read = reads.remove(key);
+    if (read != null) {
+      long nanos = clock.nanos() - read.start;
+      if (!read.connection.isBroken() && nanos < LONGEST_ROUND_TRIP_NANOS) {
         evidence.measured(nanos);
       }
     }
   }
 
   public boolean areInFlight() {
-    return !connections.isEmpty();
+    return !reads.isEmpty();
   }
 
   /** Closes their connections. The map's lock keeps each from reaching another borrower first. */
   public void abort() {
-    for (NodeConnection connection : connections.keySet()) {
-      connections.computeIfPresent(
-          connection,
-          (waiting, any) -> {
-            waiting.cut();
+    for (Object key : reads.keySet()) {
+      reads.computeIfPresent(
+          key,
+          (any, read) -> {
+            read.connection.cut();
             return null;
           });
     }

@@ -113,7 +113,7 @@ final class CallQueue {
 
   private @Nullable SharedCall next() {
     long now = inFlight.get();
-    if (sealed || now % ONE_CALL >= WINDOW_BYTES) {
+    if (sealed || now % ONE_CALL >= WINDOW_BYTES || holdsReads()) {
       return null;
     }
     if (!admitsWrite(now)) {
@@ -129,15 +129,24 @@ final class CallQueue {
     return sentNow / ONE_CALL < maxWrites && (awaited == null || awaited != sent.peek());
   }
 
+  private boolean holdsReads() {
+    SharedCall awaited = late;
+    return awaited != null && awaited.holdsReads && awaited == sent.peek();
+  }
+
   /**
    * Holds back further writes until an overdue reply arrives, because a late server may be
-   * crashing. The sending thread calls it before each batch.
+   * crashing. An overdue call may also {@link SharedCall#holdReadsIfLate hold reads}. The sending
+   * thread calls it before each batch.
    *
    * @param due a call that was sent before this time is overdue
    */
-  void holdWritesIfLate(long due) {
+  void holdIfLate(long due) {
     SharedCall oldest = sent.peek();
-    late = oldest != null && writesInFlight() > 0 && oldest.sentAt - due < 0 ? oldest : null;
+    late =
+        oldest != null && (writesInFlight() > 0 || oldest.holdsReads) && oldest.sentAt - due < 0
+            ? oldest
+            : null;
   }
 
   private static long weight(SharedCall call) {
@@ -149,6 +158,7 @@ final class CallQueue {
     long now = inFlight.get();
     return !sealed
         && now % ONE_CALL < WINDOW_BYTES
+        && !holdsReads()
         && (!reads.isEmpty() || !writes.isEmpty() && admitsWrite(now));
   }
 

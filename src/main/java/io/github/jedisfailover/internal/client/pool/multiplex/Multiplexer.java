@@ -160,7 +160,7 @@ final class Multiplexer implements Transport {
 
   private void writeBatch() throws IOException {
     long now = clock.nanos();
-    queue.holdWritesIfLate(now - quickestNanos);
+    queue.holdIfLate(now - quickestNanos);
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
     if (socket.connection().isBroken()
         || now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
@@ -350,10 +350,13 @@ final class Multiplexer implements Transport {
 
   /**
    * Abandons the connection because large replies block it. Only writes in flight wait for their
-   * replies.
+   * replies, unless the current reply must be read to its end.
    */
-  private void clogged() {
+  private void clogged(SharedCall current) {
     queue.seal();
+    if (current.readToEnd) {
+      return;
+    }
     boolean readsOnly = !writing.get() && queue.writesInFlight() == 0;
     queue.divertReads();
     if (readsOnly) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ final class ReplyReader implements ReplyStream.Listener {
   private static final long SHORTLY_NANOS = 100_000_000;
 
   private final Runnable onWait;
-  private final Runnable onClog;
+  private final Consumer<SharedCall> onClog;
   private final ReplyStream in;
   private @Nullable SharedCall current;
   private long currentBegin;
@@ -29,7 +30,8 @@ final class ReplyReader implements ReplyStream.Listener {
    * @param onWait is called before each read of the socket
    * @param onClog is called before each further read within a blocking reply; it may throw
    */
-  ReplyReader(InputStream socket, MonotonicClock clock, Runnable onWait, Runnable onClog) {
+  ReplyReader(
+      InputStream socket, MonotonicClock clock, Runnable onWait, Consumer<SharedCall> onClog) {
     this.onWait = onWait;
     this.onClog = onClog;
     in = new ReplyStream(socket, clock, this);
@@ -69,7 +71,7 @@ final class ReplyReader implements ReplyStream.Listener {
     if (bytes > LARGE_BYTES && current != null) {
       current.large = true;
       if (largeBytes + bytes > CLOG_BYTES) {
-        onClog.run();
+        onClog.accept(current);
       }
     }
   }

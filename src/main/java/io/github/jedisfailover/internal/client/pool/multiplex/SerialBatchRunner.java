@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one batch at a time on the connection's own thread, for batches that end with a blocking
@@ -14,6 +16,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SerialBatchRunner implements Transport {
+  private static final int FRAME_BYTES = 6;
+
   private final CallQueue queue;
   private final SharedSocket socket;
   private final MonotonicClock clock;
@@ -63,9 +67,25 @@ final class SerialBatchRunner implements Transport {
     if (socket.connection().isBroken()) {
       queue.seal(); // The connection broke after the last call's reply.
     }
-    for (int i = 0; i < calls.size(); i++) {
+    for (SharedCall call : calls) {
+      call.large = bytes(call.reply()) > ReplyReader.LARGE_BYTES;
       queue.answered();
     }
+  }
+
+  /** Estimates the size of a reply in RESP, because the batch reads it through Jedis. */
+  private static long bytes(@Nullable Object reply) {
+    long bytes = FRAME_BYTES;
+    if (reply instanceof byte[] text) {
+      bytes += text.length;
+    } else if (reply instanceof Map.Entry<?, ?> pair) {
+      bytes += bytes(pair.getKey()) + bytes(pair.getValue());
+    } else if (reply instanceof List<?> elements) {
+      for (int i = 0; i < elements.size() && bytes <= ReplyReader.LARGE_BYTES; i++) {
+        bytes += bytes(elements.get(i));
+      }
+    }
+    return bytes;
   }
 
   @Override

@@ -50,6 +50,8 @@ public final class SharedCall {
   long answerBy;
   int timeoutMillis;
   boolean mayRead;
+  boolean readToEnd;
+  boolean holdsReads;
   boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   boolean expires; // Whether no thread may send the call once it is overdue.
@@ -103,6 +105,19 @@ public final class SharedCall {
   public void withdrawIfLate() {
     mayBeSentLate = false;
     expires = true;
+  }
+
+  /** Has a large reply read to its end, so that neither this call nor one behind it runs again. */
+  public void readToEnd() {
+    readToEnd = true;
+  }
+
+  /**
+   * Keeps further reads queued while this call's reply is late. If they were sent, they would time
+   * out with it, before their own socket timeout, and run a second time elsewhere.
+   */
+  public void holdReadsIfLate() {
+    holdsReads = true;
   }
 
   /**

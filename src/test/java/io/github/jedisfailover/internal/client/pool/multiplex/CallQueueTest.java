@@ -86,9 +86,9 @@ class CallQueueTest {
     queue.take().sentAt = 100;
     SharedCall second = offer(10, true);
 
-    queue.holdWritesIfLate(99);
+    queue.holdIfLate(99);
     assertThat(queue.hasNext()).isTrue();
-    queue.holdWritesIfLate(101);
+    queue.holdIfLate(101);
     assertThat(takeAll()).isEmpty();
     queue.answered();
     assertThat(takeAll()).containsExactly(second);

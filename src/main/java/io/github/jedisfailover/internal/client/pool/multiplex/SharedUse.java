@@ -1,0 +1,30 @@
+package io.github.jedisfailover.internal.client.pool.multiplex;
+
+import org.jspecify.annotations.NullMarked;
+
+/** What a shared connection carries. A node has at most one connection for each use. */
+@NullMarked
+public enum SharedUse {
+  /** Quick reads, and writes that do not wait for replicas. */
+  GENERAL(""),
+
+  /** Writes that wait for replicas. Their {@code WAIT} would block other calls. */
+  REPLICATED(" of replicated writes"),
+
+  /**
+   * Reads whose cost depends on the size of a collection. They must not run twice, whereas a quick
+   * read abandons its connection at a silent replica or behind a large reply.
+   */
+  COLLECTIONS(" of collection reads");
+
+  private final String suffix;
+
+  SharedUse(String suffix) {
+    this.suffix = suffix;
+  }
+
+  /** Returns the connection's name in the dump. */
+  public String label() {
+    return "shared connection" + suffix;
+  }
+}
