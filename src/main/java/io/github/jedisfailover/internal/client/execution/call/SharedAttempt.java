@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
+import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
@@ -270,6 +271,13 @@ final class SharedAttempt<T> implements Exchange<T> {
    */
   @Override
   public T receive() {
+    return JavaAgents.PRESENT
+        ? connection()
+            .inAgentSpan(arguments(), this::exchange, NotMultiplexedException.class::isInstance)
+        : exchange();
+  }
+
+  private T exchange() {
     State end = shared.run(call);
     if (call.wasLarge()) {
       lane.pool().sharing().largeKeys().add(arguments(), context.clock().nanos());
