@@ -2,8 +2,7 @@
 jedis-failover:
   master-name: "shop"
   nodes: "redis-0:6379,redis-1:6379,redis-2:6379"
-  election: nodes
-  unreachable-after: 3s
+  preset: standard
   monitor-user: monitor
   monitor-password: "monitor-secret"
   tls: true

@@ -1,14 +1,10 @@
 jedis-failover:
   nodes: redis-0:6379, redis-1:6379, redis-2:6379
-  election: nodes
+  preset: standard                      # Node election and multiplexing. A partition of 3 s can lose writes.
   password: ${REDIS_PASSWORD}
-  unreachable-after: 3s                 # Replaces a lost host quickly. A longer partition can lose writes.
   start-timeout: 0ms                    # The application may start before Redis.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins
-  shared-connections: "on"
-  pool.max-total: 200                   # A crash can leave this many multiplexed writes with an unknown outcome.
-  pool.max-idle: 200
 
 management:
   endpoints.web.exposure.include: health, prometheus

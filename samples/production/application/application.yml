@@ -2,11 +2,7 @@
 jedis-failover:
   master-name: "shop"
   nodes: "redis-0:6379,redis-1:6379,redis-2:6379"
-  election: nodes
-  unreachable-after: 3s
-  shared-connections: "on"
-  pool.max-total: 200
-  pool.max-idle: 200
+  preset: standard
   user: app
   password: "app-secret"
   monitor-user: monitor

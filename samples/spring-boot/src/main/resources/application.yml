@@ -1,13 +1,9 @@
 # The settings of Jedis Failover. With node election, no Sentinel or other process is needed.
 jedis-failover:
   nodes: ${REDIS_NODES:localhost:6379}  # One server for development, and at least three for failover.
-  election: nodes
-  unreachable-after: 3s                 # Replaces a lost host quickly. A longer partition can lose writes.
+  preset: standard                      # Node election and multiplexing. A partition of 3 s can lose writes.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins
-  shared-connections: "on"
-  pool.max-total: 200                   # A crash can leave this many multiplexed writes with an unknown outcome.
-  pool.max-idle: 200
 
 # All else is Spring Boot's own.
 spring:

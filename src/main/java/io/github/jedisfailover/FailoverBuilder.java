@@ -184,7 +184,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * Sizes and limits of each node's pool; default {@code ConnectionPoolConfig}.
+   * Sizes and limits of each node's pool; default {@code ConnectionPoolConfig}. Its sizes take
+   * precedence over those of {@link Preset#STANDARD}, even if they are the defaults.
    *
    * @param poolConfig Commons Pool's configuration, copied
    * @return this builder
@@ -621,6 +622,10 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
       made.manage();
     }
     return made;
+  }
+
+  final <T> GenericObjectPoolConfig<T> jedisPool(GenericObjectPoolConfig<T> given) {
+    return named.jedisPool(given);
   }
 
   /** What the door itself changes about connections. */

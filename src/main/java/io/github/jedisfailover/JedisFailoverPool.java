@@ -2,9 +2,11 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
+import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.JedisPoolSettings;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisLoans;
@@ -34,7 +36,7 @@ import redis.clients.jedis.JedisPoolConfig;
  * <pre>{@code
  * JedisPool pool = JedisFailoverPool.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
- *     .election(ElectionMode.NODES)
+ *     .preset(Preset.STANDARD)
  *     .build();
  * try (Jedis jedis = pool.getResource()) {
  *   jedis.set("order:1", "paid");
@@ -174,7 +176,7 @@ public final class JedisFailoverPool extends JedisPool {
   }
 
   private JedisFailoverPool(Builder settings, JedisObjects objects) {
-    super(settings.jedisPool, objects);
+    super(settings.jedisPool(settings.jedisPool), objects);
     this.objects = objects;
     try {
       runtime = settings.start();
@@ -344,7 +346,7 @@ public final class JedisFailoverPool extends JedisPool {
   /** Collects the settings and starts the pool. Not thread-safe. */
   public static final class Builder extends FailoverBuilder<Builder> {
     private GenericObjectPoolConfig<Jedis> jedisPool =
-        JedisPoolSettings.copyOf(new JedisPoolConfig());
+        JedisPoolSettings.copyOf(new UnsizedPoolConfig());
 
     private Builder() {
       readFrom(ReadFrom.MASTER);
@@ -370,12 +372,16 @@ public final class JedisFailoverPool extends JedisPool {
         throw new IllegalArgumentException(
             "cache.enabled must be false for a JedisFailoverPool, because a Jedis object sends each command over its own connection. Use RedisFailoverClient for client-side caching");
       }
-      return JedisPoolSettings.withLateLogin(group);
+      return JedisPoolSettings.withLateLogin(
+          group.hasPreset(Preset.STANDARD)
+              ? JedisPoolSettings.withoutMultiplexing(group, jedisPool(jedisPool))
+              : group);
     }
 
     /**
      * Sizes and limits of the pool over all nodes, and how long {@code getResource()} waits ({@code
-     * maxWait}); default {@code JedisPoolConfig}.
+     * maxWait}); default {@code JedisPoolConfig}. Its sizes take precedence over the 200 of {@link
+     * Preset#STANDARD}, even if they are the defaults.
      *
      * @param poolConfig Commons Pool's configuration, copied
      * @return this builder

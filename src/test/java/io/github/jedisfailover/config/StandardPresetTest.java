@@ -150,7 +150,6 @@ class StandardPresetTest {
     named.add(SettingUri.parse("redis+failover://a?" + mode));
 
     assertThat(named.monitor()).isEmpty();
-    assertThat(named.selectsNodeElection()).isFalse();
     assertThat(named.build().sharedConnections()).isEqualTo(SharedConnections.ALL);
   }
 

@@ -44,7 +44,7 @@ class ExamplesIT {
   /** Matches examples that find the master through a local monitor, node election or Sentinels. */
   private static final Pattern STARTS =
       Pattern.compile(
-          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|election[:(]");
+          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|(election|preset)[:(]");
 
   private static final Pattern VARIABLE = Pattern.compile("(?m)^\\w+ (\\w+) = ");
   private static final Pattern WROTE = Pattern.compile("wrote (\\d+) ");
@@ -127,7 +127,8 @@ class ExamplesIT {
     for (TinyHost host : hosts) {
       applications.add(application(block, main, host));
     }
-    boolean seesNoVoters = block.text().matches("(?s).*(JedisSentinelPool|election: nodes).*");
+    boolean seesNoVoters =
+        block.text().matches("(?s).*(JedisSentinelPool|election: nodes|preset: standard).*");
     int voters = seesNoVoters ? 0 : 3;
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 

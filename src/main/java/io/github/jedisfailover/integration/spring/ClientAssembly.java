@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -74,11 +75,23 @@ final class ClientAssembly {
       }
       builder.settings(values.all());
       customizers.forEach(c -> c.customize(builder));
-      return builder.build();
+      return details == null ? builder.build() : buildOrUseStaticNodes(builder);
     } catch (IllegalArgumentException e) {
       throw new WrongSettingException(e, note);
     } catch (MasterUnavailableException e) {
       throw note.isEmpty() ? e : new MasterUnavailableException(e.getMessage() + note, e);
+    }
+  }
+
+  /** Only the builder knows whether a customizer has selected a mode, for example by a preset. */
+  private static RedisFailover buildOrUseStaticNodes(RedisFailover.Builder builder) {
+    try {
+      return builder.build();
+    } catch (IllegalArgumentException e) {
+      if (!String.valueOf(e.getMessage()).startsWith(ConfiguredMode.MISSING)) {
+        throw e;
+      }
+      return builder.staticNodes().build();
     }
   }
 
@@ -107,8 +120,8 @@ final class ClientAssembly {
   }
 
   private void take(JedisFailoverConnectionDetails details) {
-    boolean configured =
-        "nodes".equalsIgnoreCase(String.valueOf(values.all().get("election")).strip());
+    boolean configured = ConfiguredMode.isNodeElection(values.all());
+    boolean hasMode = details.election().isPresent() || ConfiguredMode.isExplicit(values.all());
     boolean elected = details.election().map(ElectionMode.NODES::equals).orElse(configured);
     values.remove(OF_THE_GROUP);
     if (!configured) {
@@ -120,7 +133,7 @@ final class ClientAssembly {
     if (details.sentinels().isEmpty() && details.monitors().isEmpty()) {
       if (elected) {
         values.put("election", "nodes");
-      } else {
+      } else if (hasMode) {
         values.put("staticNodes", true);
       }
     }

@@ -33,7 +33,8 @@ public interface JedisFailoverConnectionDetails extends ConnectionDetails {
 
   /**
    * Voters to follow as an observer. With neither these nor {@link #sentinels()} nobody monitors
-   * the nodes: {@code static-nodes}, unless {@link #election()} selects node election.
+   * the nodes: {@code static-nodes}, unless {@link #election()} or the properties select node
+   * election.
    *
    * @return at most 15 different addresses; none by default
    */
@@ -45,7 +46,8 @@ public interface JedisFailoverConnectionDetails extends ConnectionDetails {
    * Returns the election mode. It is ignored if there are {@link #sentinels()} or {@link
    * #monitors()}.
    *
-   * @return the mode; empty by default, so that {@code jedis-failover.election} applies
+   * @return the mode; empty by default, so that {@code jedis-failover.election} or {@code
+   *     jedis-failover.preset} applies
    */
   default Optional<ElectionMode> election() {
     return Optional.empty();

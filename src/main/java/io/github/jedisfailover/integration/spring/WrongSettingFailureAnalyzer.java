@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,8 +79,13 @@ final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSet
           + "."
           + PAGE;
     }
+    String start =
+        message.contains(ConfiguredMode.MISSING)
+            ? "Set jedis-failover.preset=standard (node election with the recommended settings), or"
+            : "Set";
     return message.contains("failover mode is configured")
-        ? "Set exactly one of jedis-failover.election=nodes (node election),"
+        ? start
+            + " exactly one of jedis-failover.election=nodes (node election),"
             + " jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis"
             + " Sentinels) and jedis-failover.static-nodes=true (no automatic failover)."
             + PAGE

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.discovery.LateLogin;
 import java.time.Duration;
@@ -32,6 +33,15 @@ public final class JedisPoolSettings {
     return connections == group.clientConfig()
         ? group
         : group.toBuilder().clientConfig(connections).build();
+  }
+
+  /** Replaces the preset's values for multiplexing clients, which the dump would otherwise show. */
+  public static FailoverConfig withoutMultiplexing(
+      FailoverConfig group, GenericObjectPoolConfig<Jedis> pool) {
+    GenericObjectPoolConfig<?> sizes = group.poolConfig().clone();
+    sizes.setMaxTotal(pool.getMaxTotal());
+    sizes.setMaxIdle(pool.getMaxIdle());
+    return group.toBuilder().sharedConnections(SharedConnections.OFF).poolConfig(sizes).build();
   }
 
   @SuppressWarnings("unchecked") // the type stands for the objects of an eviction policy only

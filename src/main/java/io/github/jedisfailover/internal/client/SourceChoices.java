@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.discovery.election.ElectionSource;
 import io.github.jedisfailover.internal.discovery.embedded.EmbeddedSource;
@@ -179,8 +180,10 @@ public final class SourceChoices {
   public ClientRuntime.SourceChoice only() {
     if (chosen.isEmpty()) {
       throw new IllegalArgumentException(
-          "No failover mode is configured. Set 'election' to nodes (automatic failover with at"
-              + " least three nodes and nothing else), 'monitors' (voting monitors; in Java,"
+          ConfiguredMode.MISSING
+              + " Set 'preset' to standard (automatic failover with at least three nodes, and the"
+              + " recommended settings). Otherwise set 'election' to nodes (that failover mode"
+              + " alone), 'monitors' (voting monitors; in Java,"
               + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
               + " automatic failover).");
     }

@@ -31,7 +31,7 @@ class RecommendedSettingsTest {
   @Test
   void theClientsAgree() throws IOException {
     assertThat(client("spring-boot/src/main/resources/application.yml"))
-        .contains("  election: nodes")
+        .contains("  preset: standard")
         .isEqualTo(client("compose/app/application.yml"));
   }
 

@@ -18,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
-import redis.clients.jedis.Connection;
 
 /** What was set by name so far. Not thread-safe. */
 final class Draft {
@@ -27,7 +26,7 @@ final class Draft {
   final FailoverConfig.Builder client;
   final LoginDraft login = new LoginDraft();
   final CacheSettings cache = new CacheSettings();
-  final List<Consumer<GenericObjectPoolConfig<Connection>>> pool = new ArrayList<>();
+  final List<Consumer<GenericObjectPoolConfig<?>>> pool = new ArrayList<>();
   final List<UnaryOperator<RetryPolicy>> retry = new ArrayList<>();
   final List<NodeAddress> sentinels = new ArrayList<>();
   String zone;
@@ -171,19 +170,20 @@ final class Draft {
     return policy;
   }
 
-  /**
-   * @param hasOtherMode whether a setter of the builder has selected a failover mode
-   */
-  ElectionMode election(boolean hasOtherMode) {
+  boolean isStandard() {
+    return presets.contains(Preset.STANDARD);
+  }
+
+  private ElectionMode electionMode(boolean hasOtherMode) {
     if (election != null) {
       return election;
     }
     boolean hasMode = hasOtherMode || votersSet || staticNodes || !sentinels.isEmpty();
-    return presets.contains(Preset.STANDARD) && !hasMode ? ElectionMode.NODES : ElectionMode.VOTERS;
+    return isStandard() && !hasMode ? ElectionMode.NODES : ElectionMode.VOTERS;
   }
 
   Optional<MonitorConfig> buildMonitor(boolean hasOtherMode) {
-    ElectionMode mode = election(hasOtherMode);
+    ElectionMode mode = electionMode(hasOtherMode);
     if (monitor != null) {
       return Optional.of(buildMonitor(mode));
     }

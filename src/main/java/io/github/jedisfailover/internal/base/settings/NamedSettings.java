@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.base.settings;
 
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
+import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
@@ -21,6 +21,7 @@ import redis.clients.jedis.JedisClientConfig;
 
 /** The settings of one builder that were given by name. Not thread-safe. */
 public final class NamedSettings {
+  private static final int STANDARD_JEDIS_POOL_SIZE = 200;
   private static final Map<String, Setting> TABLE = byName();
   private static final Map<String, String> BY_SPELLING =
       TABLE.keySet().stream().collect(Collectors.toUnmodifiableMap(Spelling::plain, n -> n));
@@ -149,6 +150,19 @@ public final class NamedSettings {
         .build();
   }
 
+  /**
+   * Returns the configuration of a pool of {@code Jedis} objects. The {@code pool.*} settings apply
+   * to it only with the preset {@code standard}, whose size they must be able to override.
+   */
+  public <T> GenericObjectPoolConfig<T> jedisPool(GenericObjectPoolConfig<T> given) {
+    if (!draft.isStandard()) {
+      return given;
+    }
+    GenericObjectPoolConfig<T> pool = given.clone();
+    draft.pool.forEach(change -> change.accept(pool));
+    return UnsizedPoolConfig.sized(pool, STANDARD_JEDIS_POOL_SIZE);
+  }
+
   /** How to connect to the Sentinels, on top of what the application configured for them. */
   public JedisClientConfig sentinelLogin(JedisClientConfig given) {
     return draft.login.sentinels(given);
@@ -169,11 +183,6 @@ public final class NamedSettings {
    */
   public Optional<MonitorConfig> monitor(boolean hasOtherMode) {
     return draft.buildMonitor(hasOtherMode);
-  }
-
-  /** Returns whether {@code election} or a preset selects node election. */
-  public boolean selectsNodeElection() {
-    return draft.election(false) == ElectionMode.NODES;
   }
 
   public List<NodeAddress> sentinels() {

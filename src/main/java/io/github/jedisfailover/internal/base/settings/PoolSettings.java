@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
-import redis.clients.jedis.Connection;
 
 /** What Commons Pool has, by its names. */
 final class PoolSettings {
@@ -91,7 +90,7 @@ final class PoolSettings {
       String name,
       Class<V> type,
       Function<Text, V> read,
-      BiConsumer<GenericObjectPoolConfig<Connection>, V> setter) {
+      BiConsumer<GenericObjectPoolConfig<?>, V> setter) {
     return Setting.of(
         "pool." + name,
         type,

@@ -113,6 +113,24 @@ class MonitorIT {
   }
 
   @Test
+  void itLeadsWithThePresetOfAnApplicationsFile(@TempDir Path directory) throws Exception {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      Path file = directory.resolve("application.yml");
+      Files.writeString(file, "jedis-failover:\n  preset: standard\n  nodes: " + nodes(group));
+      Path log = directory.resolve("log");
+      start(log, Map.of(), "--config=" + file);
+      awaitLine(log, "This client now leads", "health is UP");
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(Printed.here("status", "--nodes=" + nodes(group)).out())
+                      .contains("unreachableAfter=3s"));
+    }
+  }
+
+  @Test
   void aPortThatIsInUseIsAnInvalidSetting() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
       String port = "--sentinel-port=" + HOST + ":" + taken.getLocalPort();

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** The commands find node election from the address of one node, and lead it if they must. */
@@ -220,8 +222,9 @@ class NodeElectionCommandsIT {
         .allSatisfy(node -> assertThat(node.command("GET", "order")).isEqualTo("restored"));
   }
 
-  @Test
-  void aMasterIsForcedWithoutAnyRegister() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMasterIsForcedWithoutAnyRegister(boolean byPreset) {
     Printed unmanaged = run(first, "status --json").ends(Exit.FINE);
     assertThat(unmanaged.json().has("election")).isFalse();
     assertThat(run(first, "switchover").ends(Exit.USAGE).err()).contains("needs --sentinels");
@@ -238,7 +241,7 @@ class NodeElectionCommandsIT {
             nodes,
             "-m",
             "orders",
-            "--node-election",
+            byPreset ? "--uri=redis+failover://" + nodes + "?preset=standard" : "--node-election",
             "--save-to",
             saved.toString())
         .ends(Exit.FINE);
@@ -278,9 +281,11 @@ class NodeElectionCommandsIT {
 
     group.nodes().forEach(node -> node.command("ACL", "SETUSER", "viewer", "-config"));
     String uri =
-        "redis+failover://viewer:secret@"
-            + master
-            + "?election=nodes&monitorUser=default&monitorPassword=any";
-    assertThat(Printed.here("status", "--uri", uri).out()).contains("Leader: none");
+        "redis+failover://viewer:secret@" + master + "?monitorUser=default&monitorPassword=any&";
+    for (String mode : List.of("election=nodes", "preset=standard")) {
+      assertThat(Printed.here("status", "--uri", uri + mode).out()).contains("Leader: none");
+    }
+    assertThat(Printed.here("status", "--uri", uri + "preset=standard&staticNodes=true").out())
+        .doesNotContain("Leader: none");
   }
 }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.samples.guestbook;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.testing.FreePorts;
@@ -82,6 +83,7 @@ final class Shop {
 
   private RedisFailoverClient connect(RedisFailoverClient.Builder builder) {
     return builder
+        .preset(Preset.STANDARD)
         .clientName("guestbook")
         // All that is written here can be written twice without harm.
         .retry(RetryPolicy.DEFAULT.repeating(SideEffect.LAST_WRITE_WINS))

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -137,7 +138,7 @@ public final class DeploymentReader {
         (name, value) -> {
           if (USED.contains(name)) {
             values.put(name, value);
-          } else if (USED_TO_LEAD.contains(name) && "nodes".equalsIgnoreCase(all.get("election"))) {
+          } else if (USED_TO_LEAD.contains(name) && ConfiguredMode.isNodeElection(all)) {
             election.put(name, value);
           }
         });

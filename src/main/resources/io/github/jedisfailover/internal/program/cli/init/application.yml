@@ -2,11 +2,7 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  election: nodes
-  unreachable-after: 3s
-  shared-connections: "on"
-  pool.max-total: 200
-  pool.max-idle: 200
+  preset: standard
   user: app
   password: "{{appPassword}}"
   monitor-user: monitor

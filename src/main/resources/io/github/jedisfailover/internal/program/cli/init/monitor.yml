@@ -2,8 +2,7 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  election: nodes
-  unreachable-after: 3s
+  preset: standard
   monitor-user: monitor
   monitor-password: "{{monitorPassword}}"
 {{?tls}}  tls: true
