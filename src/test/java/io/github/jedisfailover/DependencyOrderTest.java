@@ -78,7 +78,7 @@ class DependencyOrderTest {
           event              | event topology
           metrics            | metrics topology
           health             | health topology
-          config             | config topology internal.base.text
+          config             | config topology internal.base.text internal.base.jedis
           testing            | testing config event exceptions health metrics topology internal.base.* internal.testkit internal.monitor.store internal.monitor.core.message internal.monitor.election.register
           testing.junit      | testing.junit testing config internal.base.runtime
           testing.containers | testing.containers testing config metrics topology internal.testkit

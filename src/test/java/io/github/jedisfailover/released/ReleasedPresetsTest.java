@@ -14,6 +14,9 @@ class ReleasedPresetsTest {
       client(facts, preset, FailoverConfig.builder().preset(preset).nodes("a:1").build());
       monitor(facts, preset, MonitorConfig.builder().preset(preset).voters("a:1").build());
     }
+    MonitorConfig standard = MonitorConfig.builder().preset(Preset.STANDARD).build();
+    facts.add("STANDARD election=" + standard.election());
+    facts.add("STANDARD unreachableAfter=" + standard.unreachableAfter().orElseThrow());
     ReleasedList.of("presets").check(facts);
   }
 
@@ -27,6 +30,8 @@ class ReleasedPresetsTest {
     facts.add(preset + " socketTimeout=" + config.clientConfig().getSocketTimeoutMillis() + "ms");
     facts.add(preset + " pool.maxTotal=" + config.poolConfig().getMaxTotal());
     facts.add(preset + " pool.maxIdle=" + config.poolConfig().getMaxIdle());
+    facts.add(preset + " sharedConnections=" + config.sharedConnections());
+    config.sharedWriteLimit().ifPresent(limit -> facts.add(preset + " sharedWriteLimit=" + limit));
   }
 
   private static void monitor(Facts facts, Preset preset, MonitorConfig config) {

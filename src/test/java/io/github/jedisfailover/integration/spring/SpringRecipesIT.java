@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
-import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import io.github.jedisfailover.testing.Access;
@@ -50,10 +50,10 @@ class SpringRecipesIT {
   private static final String LIKE_LETTUCE =
       """
       jedis-failover:
+        preset: standard
         read-from: master
         socket-timeout: 60s
         call-timeout: 60s
-        shared-connections: on
       """;
 
   private final RedisServers servers = RedisServers.open();
@@ -78,7 +78,7 @@ class SpringRecipesIT {
       return RedisFailoverClient.builder()
           .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
           .masterName(main.health().masterName())
-          .election(ElectionMode.NODES)
+          .preset(Preset.STANDARD)
           .mayLead(false)
           .clientName("reports")
           .clientConfig(
@@ -243,7 +243,7 @@ class SpringRecipesIT {
     Path file = Files.writeString(directory.resolve("application.yml"), LIKE_LETTUCE);
     try (var context = application().run("--spring.config.location=" + file.toUri())) {
       assertThat(context.getBean(RedisFailoverClient.class).dump())
-          .containsPattern("(?i)sharedConnections\\W+on");
+          .containsPattern("(?i)sharedConnections\\W+all");
       StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
       seesTheTokensOfAnotherInstance(template);
       completesWritesAfterAStall(template);
