@@ -263,6 +263,23 @@ class SharedScriptsAndCollectionsIT {
     assertThat(Waits.resultOf(script)).isEqualTo(1L);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void aScriptThatADemotedMasterRefusesRunsAtTheNextOne(Durability durability) throws Exception {
+    stage.source.promise = new WritePromise(1, "");
+    start(b -> b.durability(durability));
+    String digest = redis.scriptLoad(INCREMENT);
+    awaitSharing();
+    stage.master.command("REPLICAOF", "127.0.0.1", "1");
+    long before = counts.shared();
+    Future<Object> script = blocked(() -> redis.evalsha(digest, 1, "n"));
+    await().until(() -> counts.shared() > before);
+
+    stage.switchToOne();
+
+    assertThat(Waits.resultOf(script)).isEqualTo(1L);
+  }
+
   @Test
   void aFailoverLeavesTheSentScriptUnknownAndRunsTheQueuedOneOnce() throws Exception {
     start(b -> {});
