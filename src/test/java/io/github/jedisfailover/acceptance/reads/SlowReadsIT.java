@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -18,17 +20,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 
-/** A read that is only slow runs once. */
+/** A read that is only slow runs once, also if it or the reads beside it are multiplexed. */
+@ParameterizedClass(name = "sharedConnections {0}")
+@EnumSource(names = {"OFF", "ALL"})
 class SlowReadsIT {
   private static final String ENDLESS_WITH_ARGUMENT = "while ARGV[1] do end return 1";
 
   private final FaultStage stage = new FaultStage();
+  private final SharedConnections shared;
+
+  SlowReadsIT(SharedConnections shared) {
+    this.shared = shared;
+  }
 
   @BeforeEach
   void useOneReplica() {
@@ -45,6 +56,7 @@ class SlowReadsIT {
     return Stream.of(
         read("zrange", 1, redis -> redis.zrange("events", 0, System.currentTimeMillis())),
         read("zmscore", 1, redis -> redis.zmscore("events", many)),
+        read("smembers", 1, redis -> redis.smembers("tags")),
         read("hgetall", 1, redis -> redis.within(Waits.DEFAULT).hgetAll("settings")),
         read(
             "strlen",
@@ -65,7 +77,7 @@ class SlowReadsIT {
   @MethodSource("reads")
   void aReadThatWasFastBeforeIsNotRepeated(
       String command, int runs, Consumer<RedisFailoverClient> read) {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = client(Map.of())) {
       await()
           .until(
               () -> {
@@ -89,8 +101,7 @@ class SlowReadsIT {
   void expensiveReadsWaitBehindAnOwnScriptWhileOthersUseTheMaster(String socketTimeout)
       throws Exception {
     stage.one.command("CONFIG", "SET", "busy-reply-threshold", "1000");
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.settings(Map.of("socketTimeout", socketTimeout)))) {
+    try (RedisFailoverClient redis = client(Map.of("socketTimeout", socketTimeout))) {
       await().until(() -> script(redis) != null && stage.one.calls("eval_ro") > 0);
       long atMaster = stage.master.calls("eval_ro");
       stage.callers.submit(() -> script(redis, "endless"));
@@ -110,7 +121,7 @@ class SlowReadsIT {
 
   @Test
   void aTimeoutOfAnOrdinaryReadDoesNotHoldExpensiveReadsAtAFrozenReplica() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = client(Map.of())) {
       // The node that serves a read depends on the earlier writes of its thread.
       await()
           .pollInSameThread()
@@ -120,6 +131,29 @@ class SlowReadsIT {
           .isInstanceOf(ReplicaUnavailableException.class);
       assertThat(Waits.resultOf(stage.callers.submit(() -> redis.sinter("a", "b")))).isEmpty();
     }
+  }
+
+  /** Returns a client whose shared connections to the replica are open, if it has any. */
+  private RedisFailoverClient client(Map<String, String> settings) {
+    SharedCounts counts = new SharedCounts();
+    RedisFailoverClient redis =
+        stage.client(b -> b.sharedConnections(shared).metrics(counts).settings(settings));
+    if (shared == SharedConnections.ALL) {
+      awaitSharedAtReplica(counts, "ttl", () -> redis.ttl("warm-up"));
+      awaitSharedAtReplica(counts, "hkeys", () -> redis.hkeys("warm-up"));
+    }
+    return redis;
+  }
+
+  private void awaitSharedAtReplica(SharedCounts counts, String command, Runnable read) {
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(5))
+        .until(
+            () -> {
+              long before = stage.one.calls(command);
+              return counts.shares(read) && stage.one.calls(command) > before;
+            });
   }
 
   private static Object script(RedisFailoverClient redis, String... arguments) {

@@ -12,10 +12,12 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.DefaultServer;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
@@ -58,6 +60,18 @@ class AtMostOnceIT {
             b.durability(Durability.REPLICATED)
                 .copyTimeout(Waits.DEFAULT)
                 .callTimeout(Waits.NEVER_EXPIRES));
+  }
+
+  /** With {@code ALL}, returns a client that has begun to multiplex its scripts. */
+  private RedisFailoverClient client(Durability durability, SharedConnections shared) {
+    SharedCounts counts = new SharedCounts();
+    RedisFailoverClient redis =
+        stage.client(b -> b.durability(durability).sharedConnections(shared).metrics(counts));
+    if (shared == SharedConnections.ALL) {
+      counts.repeatUntilShared(() -> redis.eval("return redis.call('DEL', KEYS[1])", 1, "warm-up"));
+      stage.master.command("CONFIG", "RESETSTAT");
+    }
+    return redis;
   }
 
   @Test
@@ -134,14 +148,18 @@ class AtMostOnceIT {
     }
   }
 
-  @ParameterizedTest(name = "a pipeline of Jedis: {0}")
-  @ValueSource(booleans = {false, true})
-  void aMessageThatADemotedMasterDeliveredIsNotRetriedWithTheWrites(boolean genuine)
-      throws Exception {
+  @ParameterizedTest(name = "a pipeline of Jedis: {0}, sharedConnections {1}")
+  @CsvSource({"false, OFF", "true, OFF", "false, ALL", "true, ALL"})
+  void aMessageThatADemotedMasterDeliveredIsNotRetriedWithTheWrites(
+      boolean genuine, SharedConnections shared) throws Exception {
     HandFedSource source = HandFedSource.of(stage.master, stage.two);
-    try (RedisFailoverClient own = stage.client();
+    try (RedisFailoverClient own = client(Durability.ASYNC, shared);
         RedisFailover failover =
-            RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
+            RedisFailover.builder()
+                .nodes(stage.master.address())
+                .source(source)
+                .sharedConnections(shared)
+                .build()) {
       UnifiedJedis redis = genuine ? failover.redisClient() : own;
       redis.del("warm-up"); // A new connection would detect the demotion.
       stage.one.promote();
@@ -202,13 +220,16 @@ class AtMostOnceIT {
   })
   void theErrorOfAScriptReachesItsCaller(Durability durability, String text) {
     String script = "redis.call('INCR', KEYS[1]) return redis.error_reply(ARGV[1])";
-    try (RedisFailoverClient redis = stage.client(b -> b.durability(durability))) {
-      String digest = redis.scriptLoad(script);
+    for (SharedConnections shared : List.of(SharedConnections.OFF, SharedConnections.ALL)) {
+      try (RedisFailoverClient redis = client(durability, shared)) {
+        String digest = redis.scriptLoad(script);
+        String runs = "runs:" + shared;
 
-      assertThatThrownBy(() -> redis.evalsha(digest, List.of("runs"), List.of(text)))
-          .isInstanceOf(JedisDataException.class)
-          .hasMessage(text);
-      assertThat(stage.master.command("GET", "runs")).isEqualTo("1");
+        assertThatThrownBy(() -> redis.evalsha(digest, List.of(runs), List.of(text)), runs)
+            .isInstanceOf(JedisDataException.class)
+            .hasMessage(text);
+        assertThat(stage.master.command("GET", runs)).as(runs).isEqualTo("1");
+      }
     }
   }
 
@@ -291,23 +312,27 @@ class AtMostOnceIT {
     }
   }
 
-  @ParameterizedTest(name = "publishes first: {0}, sent as {1}")
+  @ParameterizedTest(name = "publishes first: {0}, sent as {1}, sharedConnections {2}")
   @CsvSource({
-    "true, EVAL",
-    "true, EVALSHA",
-    "true, PIPELINE",
-    "true, TRANSACTION",
-    "false, EVAL",
-    "false, EVALSHA",
-    "false, PIPELINE",
-    "false, TRANSACTION"
+    "true, EVAL, OFF",
+    "true, EVAL, ALL",
+    "true, EVALSHA, OFF",
+    "true, EVALSHA, ALL",
+    "true, PIPELINE, OFF",
+    "true, TRANSACTION, OFF",
+    "false, EVAL, OFF",
+    "false, EVAL, ALL",
+    "false, EVALSHA, OFF",
+    "false, EVALSHA, ALL",
+    "false, PIPELINE, OFF",
+    "false, TRANSACTION, OFF"
   })
-  void aScriptThatADemotedMasterStoppedPublishesOnce(boolean publishesFirst, String form)
-      throws Exception {
+  void aScriptThatADemotedMasterStoppedPublishesOnce(
+      boolean publishesFirst, String form, SharedConnections shared) throws Exception {
     String publish = "redis.call('PUBLISH', 'ship', '1') ";
     String write = "redis.call('INCR', 'paid') ";
     String script = publishesFirst ? publish + write : write + publish;
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = client(Durability.ASYNC, shared)) {
       String digest = redis.scriptLoad(script);
       stage.one.promote();
       stage.master.replicaOf(stage.one);
