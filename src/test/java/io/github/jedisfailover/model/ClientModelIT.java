@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <ul>
  *   <li>By default a fixed set of seeds runs, which takes about three minutes. {@code
- *       -Dmodel.first=N} alone omits those below N. The gate runs only three of them.
+ *       -Dmodel.first=N} alone omits those below N. The gate runs only four of them.
  *   <li>{@code -Dseeds.start=N -Dseeds.seconds=S} runs new seeds of each range in turn, and at
  *       least one of each.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
@@ -41,6 +41,9 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 6000000 on interrupt the callers in every phase, and most add an {@link
  *       InterruptTrial}. Multiples of four use platform threads. The others use virtual threads,
  *       and are skipped before Java 21.
+ *   <li>A third of the seeds in each range use the preset {@code standard}, with {@link
+ *       Substitutes} in their programs and a multiplexed slow read. {@code -Dmodel.preset=true}
+ *       leaves out the other new seeds.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
  */
@@ -57,11 +60,11 @@ class ClientModelIT {
    * other scenarios, so check what they cover after such a change.
    */
   private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
+      "12,13,32,39,40,47,136,138,451,567,1000006,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
           + ",6000002,6000003,6000010,6000016,6000045";
 
-  /** One seed with voters, one with node election, and one with interrupts of platform threads. */
-  private static final String GATE_ROUND = "12,1000011,6000016";
+  /** One seed each with voters, the preset, node election, and interrupts of platform threads. */
+  private static final String GATE_ROUND = "12,1000006,1000011,6000016";
 
   private static final int RANGES = 7;
   private static final long RANGE_SIZE = 1_000_000;
@@ -120,7 +123,11 @@ class ClientModelIT {
   }
 
   private static boolean canRun(long seed) {
-    String missing = missing(Scenario.draw(seed));
+    Scenario scenario = Scenario.draw(seed);
+    if (Boolean.getBoolean("model.preset") && !scenario.setup().preset()) {
+      return false;
+    }
+    String missing = missing(scenario);
     if (!missing.isEmpty()) {
       System.out.println("seed " + seed + " skipped: " + missing);
     }

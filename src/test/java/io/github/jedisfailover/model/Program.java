@@ -31,6 +31,7 @@ final class Program {
   }
 
   private final Draw draw;
+  private final Substitutes substitutes;
   private final int phase;
   private final int thread;
   private final List<Kind> kinds = new ArrayList<>();
@@ -44,8 +45,9 @@ final class Program {
   private int slowLeft = SLOW_BUDGET;
   private Optional<Command> cleanUp = Optional.empty();
 
-  Program(Draw draw, Phase phase, int thread, boolean maySubscribe) {
+  Program(Draw draw, Substitutes substitutes, Phase phase, int thread, boolean maySubscribe) {
     this.draw = draw;
+    this.substitutes = substitutes;
     this.phase = phase.number();
     this.thread = thread;
     Kind preferred =
@@ -65,7 +67,7 @@ final class Program {
     }
     verbs.addAll(List.of(Verb.RPUSH, Verb.INCRBY));
     int share = draw.oneOf(15, 50, 100);
-    Stream.of(Verb.values()).filter(v -> draw.percent(share)).forEach(verbs::add);
+    Verb.basic().filter(v -> draw.percent(share)).forEach(verbs::add);
     if (draw.percent(40)) {
       verbs.addAll(Collections.nCopies(verbs.size() / 3, Verb.PUBLISH));
     }
@@ -89,12 +91,8 @@ final class Program {
       return new Step(steps++, Step.Form.SINGLE, List.of(delete), 0, true);
     }
     return switch (draw.from(kinds)) {
-      case SINGLE ->
-          step(Step.Form.SINGLE, List.of(command(verb(v -> true), draw.magnitude(1, 40_000))));
-      case SINGLE_ADD ->
-          step(
-              Step.Form.SINGLE,
-              List.of(command(draw.oneOf(Verb.INCRBY, Verb.RPUSH, Verb.SHARED_INCR), 1)));
+      case SINGLE -> single(verb(v -> true), draw.magnitude(1, 40_000));
+      case SINGLE_ADD -> single(draw.oneOf(Verb.INCRBY, Verb.RPUSH, Verb.SHARED_INCR), 1);
       case SMALL_PIPELINE -> step(Step.Form.PIPELINE, batch(draw.magnitude(1, 30), 2000));
       case LARGE_PIPELINE ->
           step(Step.Form.PIPELINE, bytesLeft > 0 ? largeBatch() : batch(20, 600));
@@ -111,6 +109,10 @@ final class Program {
               Step.Form.SUBSCRIPTION,
               Stream.generate(this::message).limit(draw.between(1, 3)).toList());
     };
+  }
+
+  private Step single(Verb verb, int size) {
+    return step(Step.Form.SINGLE, List.of(command(substitutes.of(verb), size)));
   }
 
   private Step step(Step.Form form, List<Command> commands) {

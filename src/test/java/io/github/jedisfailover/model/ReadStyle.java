@@ -64,12 +64,17 @@ record ReadStyle(
                 draw.from(queries),
                 pipelined,
                 draw.oneOf(weakest, Consistency.FOLLOWING, Consistency.MONOTONIC),
-                draw.percent(40) ? SharedConnections.OFF : draw.oneOf(SharedConnections.values()),
+                draw.percent(40) ? SharedConnections.OFF : Setup.drawShared(draw),
                 draw.magnitude(1, 8),
                 draw.percent(80)));
       }
     }
     return styles;
+  }
+
+  /** With the preset, each style that multiplexes also multiplexes {@code HVALS}. */
+  SharedConnections sharedIn(Setup setup) {
+    return setup.preset() && shared != SharedConnections.OFF ? SharedConnections.ALL : shared;
   }
 
   private static ReadFrom policy(Draw draw, Demand demand) {

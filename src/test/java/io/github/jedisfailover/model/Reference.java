@@ -27,6 +27,7 @@ final class Reference {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode server = servers.start();
       server.command("SCRIPT", "LOAD", Scripts.ADD);
+      server.command("FUNCTION", "LOAD", Scripts.LIBRARY);
       NodeAddress address = server.address();
       try (Deliveries subscriber = new Deliveries(List.of(address));
           Client plain = plainClient(setup, address);

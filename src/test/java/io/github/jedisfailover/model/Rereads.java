@@ -3,7 +3,6 @@ package io.github.jedisfailover.model;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Draws single reads of the keys that a step has just used. They fill the cache, and they ask for
@@ -39,7 +38,7 @@ final class Rereads {
 
   private Command read(Family family, String key) {
     List<Verb> verbs =
-        Stream.of(Verb.values())
+        Verb.basic()
             .filter(verb -> !verb.writes() && !verb.isScript() && verb.families().contains(family))
             .toList();
     return new Command(draw.from(verbs), family, key, "reread", 1);

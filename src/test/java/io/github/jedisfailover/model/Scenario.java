@@ -1,5 +1,6 @@
 package io.github.jedisfailover.model;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
     }
     boolean hasCache = seed >= FIRST_CACHE_SEED;
     boolean nodeElection = (hasCache ? seed - FIRST_CACHE_SEED : seed) >= FIRST_ELECTION_SEED;
-    Setup plain = Setup.draw(new Draw(seed, 0), nodeElection);
+    Setup plain = Setup.draw(seed, nodeElection);
     Setup setup = hasCache ? plain.withCache(new Draw(seed, 5)) : plain;
     int count =
         switch (setup.conditions()) {
@@ -49,7 +50,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   private static Scenario drawWithTrials(long seed) {
     Draw draw = new Draw(seed, 7);
-    Setup plain = Setup.draw(new Draw(seed, 0), draw.percent(40)).forTrials(draw);
+    Setup plain = Setup.draw(seed, draw.percent(40)).forTrials(draw);
     Setup setup = draw.percent(25) ? plain.withCache(new Draw(seed, 5)) : plain;
     return new Scenario(
         seed,
@@ -63,17 +64,20 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   private static Scenario drawWithSlowServers(long seed) {
     Draw draw = new Draw(seed, 7);
-    return new Scenario(
-        seed,
-        Setup.draw(new Draw(seed, 0), draw.percent(60)).forTrials(draw),
-        List.of(),
-        List.of(SlowReadTrial.draw(new Draw(seed, 11)), MasterStallTrial.draw(new Draw(seed, 12))));
+    Setup setup = Setup.draw(seed, draw.percent(60)).forTrials(draw);
+    List<Trial> trials = new ArrayList<>();
+    trials.add(SlowReadTrial.draw(new Draw(seed, 11)));
+    if (setup.preset()) {
+      trials.add(SlowReadTrial.drawMultiplexed(new Draw(seed, 17)));
+    }
+    trials.add(MasterStallTrial.draw(new Draw(seed, 12)));
+    return new Scenario(seed, setup, List.of(), trials);
   }
 
   /** The trial needs monitors that start no failover on a loaded machine. */
   private static Scenario drawWithInterrupts(long seed) {
     Draw draw = new Draw(seed, 7);
-    Setup plain = Setup.draw(new Draw(seed, 0), draw.percent(70));
+    Setup plain = Setup.draw(seed, draw.percent(70));
     boolean hasTrial = draw.percent(60);
     Setup sized = hasTrial ? plain.forTrials(draw) : plain;
     Setup setup = draw.percent(20) ? sized.withCache(new Draw(seed, 5)) : sized;
@@ -107,7 +111,11 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   Program program(Phase phase, int thread) {
     return new Program(
-        new Draw(seed, 2, phase.number(), thread), phase, thread, setup.maySubscribe(thread));
+        new Draw(seed, 2, phase.number(), thread),
+        new Substitutes(new Draw(seed, 16, phase.number(), thread), setup),
+        phase,
+        thread,
+        setup.maySubscribe(thread));
   }
 
   Rereads rereads(Phase phase, int thread) {

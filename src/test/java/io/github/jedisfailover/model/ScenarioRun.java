@@ -90,6 +90,7 @@ final class ScenarioRun {
 
   private List<Violation> run(Deployment deployment, Application application, Phase phase) {
     deployment.group().master().command("FLUSHALL");
+    deployment.group().master().command("FUNCTION", "LOAD", "REPLACE", Scripts.LIBRARY);
     deployment.heal();
     deployment.chooseLeader(phase.leader(), application);
     FaultInjector injector =

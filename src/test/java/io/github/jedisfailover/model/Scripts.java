@@ -12,6 +12,12 @@ final class Scripts {
 
   static final String ADD_SHA = sha1(ADD);
 
+  static final String ADD_FUNCTION = "add";
+
+  static final String LIBRARY =
+      "#!lua name=model\nredis.register_function('%s', function(KEYS, ARGV) %s end)"
+          .formatted(ADD_FUNCTION, ADD);
+
   /** Writes and then returns an error whose first word may be one of the server's own. */
   static final String ADD_AND_FAIL =
       "redis.call('INCRBY', KEYS[1], ARGV[1]) return redis.error_reply(ARGV[2])";

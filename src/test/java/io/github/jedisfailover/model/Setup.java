@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SharedConnections;
@@ -22,6 +23,7 @@ import redis.clients.jedis.RedisProtocol;
  * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or a {@link
  * Deployment}.
  *
+ * @param preset whether {@link Preset#STANDARD} is set, and selects {@code shared}
  * @param retriesWrites whether the client opts in to retrying writes with an unknown outcome
  * @param childJvm whether the client runs in a separate JVM, which can be paused
  */
@@ -30,6 +32,7 @@ record Setup(
     ClientType client,
     Durability durability,
     SharedConnections shared,
+    boolean preset,
     Consistency consistency,
     ReadFrom readFrom,
     boolean retriesWrites,
@@ -79,7 +82,9 @@ record Setup(
     NODE_ELECTION
   }
 
-  static Setup draw(Draw draw, boolean nodeElection) {
+  /** The preset has its own random sequence, and replaces half of the setups that multiplex. */
+  static Setup draw(long seed, boolean nodeElection) {
+    Draw draw = new Draw(seed, 0);
     Conditions conditions =
         draw.oneOf(
             Conditions.CALM,
@@ -91,7 +96,8 @@ record Setup(
         draw.percent(25) ? ClientType.FAILOVER_CLIENT : draw.oneOf(ClientType.values());
     Durability durability =
         draw.percent(30) ? Durability.REPLICATED : draw.oneOf(Durability.values());
-    SharedConnections shared = draw.oneOf(SharedConnections.values());
+    SharedConnections shared = drawShared(draw);
+    boolean preset = shared != SharedConnections.OFF && new Draw(seed, 15).percent(50);
     Consistency consistency = draw.oneOf(Consistency.values());
     ReadFrom readFrom =
         draw.oneOf(
@@ -108,7 +114,8 @@ record Setup(
         conditions,
         client,
         durability,
-        shared,
+        preset ? SharedConnections.ALL : shared,
+        preset,
         consistency,
         // A borrowed Jedis is one connection, so a pool that is used for writes has to use the
         // master.
@@ -124,6 +131,11 @@ record Setup(
         Optional.empty());
   }
 
+  /** {@link SharedConnections#ALL} comes with the preset. */
+  static SharedConnections drawShared(Draw draw) {
+    return draw.oneOf(SharedConnections.OFF, SharedConnections.ON, SharedConnections.AUTO);
+  }
+
   /** Draws a small pool and a long socket timeout. The monitors start no failover. */
   Setup forTrials(Draw draw) {
     return new Setup(
@@ -131,6 +143,7 @@ record Setup(
         client,
         durability,
         shared,
+        preset,
         consistency,
         readFrom,
         retriesWrites,
@@ -150,6 +163,7 @@ record Setup(
         client,
         durability,
         shared,
+        preset,
         consistency,
         readFrom,
         false,
@@ -171,6 +185,7 @@ record Setup(
         client == ClientType.JEDIS_POOL ? ClientType.REDIS_CLIENT : client,
         durability,
         shared,
+        preset,
         consistency,
         readFrom.equals(ReadFrom.MASTER)
             ? draw.oneOf(ReadFrom.MASTER_PREFERRED, ReadFrom.REPLICA_PREFERRED)
@@ -213,11 +228,11 @@ record Setup(
 
   /** Returns the settings that all clients have in node election. */
   MonitorConfig election() {
-    return MonitorConfig.builder()
-        .election(ElectionMode.NODES)
-        .downAfter(downAfter())
-        .copies(copies())
-        .build();
+    MonitorConfig.Builder builder = MonitorConfig.builder().downAfter(downAfter()).copies(copies());
+    // The preset's unreachableAfter would fail over during a transient fault.
+    return preset && conditions != Conditions.TRANSIENT
+        ? builder.preset(Preset.STANDARD).build()
+        : builder.election(ElectionMode.NODES).build();
   }
 
   <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints, CacheProbe probe) {
@@ -238,9 +253,13 @@ record Setup(
         .callTimeout(callTimeout())
         .copyTimeout(socketTimeout())
         .durability(durability)
-        .sharedConnections(shared)
         .consistency(consistency)
         .readFrom(readFrom);
+    if (preset) {
+      builder.preset(Preset.STANDARD);
+    } else {
+      builder.sharedConnections(shared);
+    }
     cache.ifPresent(
         c -> builder.cacheConfig(c.config()).cacheLimits(c.limits()).observeCalls(probe));
     if (retriesWrites) {

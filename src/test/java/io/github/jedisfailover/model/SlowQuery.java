@@ -20,10 +20,15 @@ enum SlowQuery {
   /** An expensive read. Its size is the number of milliseconds for which the script loops. */
   EVAL_RO,
   /** A read of variable cost. Its size is the number of lookups, which each scan a listpack. */
-  ZMSCORE;
+  ZMSCORE,
+  /** A small request of variable cost with a large reply. Its size is the number of scores. */
+  ZRANGE;
 
   private static final String KEY = "slow";
   private static final int MEMBERS = 2_000;
+
+  /** Redis 7.0 needs about half a second to format this many scores. */
+  private static final int RANGE_MEMBERS = 300_000;
 
   /** The client does not regard a read with this many arguments as small. */
   private static final int FEWEST_LOOKUPS = 4_000;
@@ -37,10 +42,25 @@ enum SlowQuery {
       return tonumber(ARGV[2])
       """;
 
-  /** Writes the data, and returns the size with which the read takes about the given time. */
+  /**
+   * Writes the data, and returns the size with which the read takes about the given time. The size
+   * of a range is fixed, which bounds the memory.
+   */
   int prepare(RedisGroup group, int millis) {
     if (this == EVAL_RO) {
       return millis;
+    }
+    if (this == ZRANGE) {
+      try (Jedis master = Endpoints.connect(group.master().address())) {
+        for (int first = 0; first < RANGE_MEMBERS; first += MEMBERS) {
+          master.zadd(
+              KEY,
+              IntStream.range(first, first + MEMBERS)
+                  .boxed()
+                  .collect(Collectors.toMap(i -> "member" + i, i -> i + 0.1)));
+        }
+      }
+      return RANGE_MEMBERS;
     }
     for (RedisNode node : group.nodes()) {
       FaultInjector.operate(
@@ -59,8 +79,11 @@ enum SlowQuery {
     }
   }
 
-  /** Reads once. The correct result is the caller's number. */
+  /** Reads once. The correct result is the caller's number. A range is never pipelined. */
   int read(UnifiedJedis jedis, boolean pipelined, int size, int caller) {
+    if (this == ZRANGE) {
+      return (int) jedis.zrangeWithScores(KEY, caller, caller + size).get(0).getScore();
+    }
     List<String> arguments = List.of(Integer.toString(size), Integer.toString(caller));
     if (!pipelined) {
       return numberIn(

@@ -3,6 +3,7 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import java.time.Duration;
 import redis.clients.jedis.UnifiedJedis;
 
@@ -47,16 +48,25 @@ record SlowReadTrial(
         draw.magnitude(600, 1500));
   }
 
+  /** Draws single reads that the preset multiplexes. */
+  static SlowReadTrial drawMultiplexed(Draw draw) {
+    SlowReadTrial any = draw(draw);
+    return new SlowReadTrial(
+        SlowQuery.ZRANGE, any.entry, false, any.fastBefore, any.callers, any.gapMillis, any.millis);
+  }
+
   @Override
   public void run(TrialRun run) {
     RedisGroup group = run.deployment().group();
     int size = query.prepare(group, millis);
     run.deployment().heal();
+    SharedCounts counts = new SharedCounts();
     try (RedisFailover failover =
         run.setup()
             .withoutWriteRetries(run.setup().poolSize(), SOCKET_TIMEOUT)
             .configure(RedisFailover.builder(), run.deployment().endpoints(), new CacheProbe())
             .readFrom(ReadFrom.REPLICA_PREFERRED)
+            .metrics(counts)
             .build()) {
       UnifiedJedis jedis =
           switch (entry) {
@@ -64,31 +74,41 @@ record SlowReadTrial(
             case WITHIN -> failover.failoverClient().within(LIMIT);
             case REDIS_CLIENT -> failover.redisClient();
           };
-      awaitReplicaReads(run, jedis);
+      awaitReplicaReads(run, "strlen", () -> jedis.strlen("absent"));
+      if (query == SlowQuery.ZRANGE) {
+        // Reads of collections have shared connections of their own.
+        awaitReplicaReads(run, "hkeys", () -> jedis.hkeys("absent"));
+        counts.repeatUntilShared(() -> jedis.hkeys("absent"));
+      }
       if (fastBefore) {
         query.read(jedis, pipelined, 0, 0);
       }
       group.nodes().forEach(node -> FaultInjector.operate(node, "CONFIG", "RESETSTAT"));
+      long sharedBefore = counts.shared();
       for (int caller = 1; caller <= callers; caller++) {
         startRead(run, jedis, size, caller);
         Waiting.hold(gapMillis);
       }
       run.join();
+      if (query == SlowQuery.ZRANGE && counts.shared() == sharedBefore) {
+        // On an overloaded machine, the shared connections may still be opening.
+        run.suspicions().add(Violation.Kind.STATE_NOT_REACHED, "no slow read was multiplexed");
+      }
     }
     checkRuns(run);
   }
 
   /** A client that has just started may not know the replicas yet. */
-  private static void awaitReplicaReads(TrialRun run, UnifiedJedis jedis) {
+  private static void awaitReplicaReads(TrialRun run, String command, Runnable read) {
     RedisGroup group = run.deployment().group();
     group.nodes().forEach(node -> FaultInjector.operate(node, "CONFIG", "RESETSTAT"));
     run.require(
         "the client does not read from every replica",
         () -> {
           // With monotonic reads, each thread stays with one replica.
-          run.start("a short read", () -> jedis.strlen("absent"));
+          run.start("a short read", read);
           run.join();
-          return group.replicas().stream().allMatch(node -> node.calls("strlen") > 0);
+          return group.replicas().stream().allMatch(node -> node.calls(command) > 0);
         });
   }
 

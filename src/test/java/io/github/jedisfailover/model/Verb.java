@@ -1,13 +1,17 @@
 package io.github.jedisfailover.model;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.PipeliningBase;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.commands.JedisCommands;
 import redis.clients.jedis.params.SetParams;
+import redis.clients.jedis.resps.Tuple;
 import redis.clients.jedis.util.KeyValue;
 
 /** The methods of the Jedis API that programs call, directly and in a pipeline or transaction. */
@@ -128,7 +132,25 @@ enum Verb {
       Effect.ADD,
       (j, c) -> j.rpush(c.key(), c.value()),
       (p, c) -> p.rpush(c.key(), c.value())),
-  SHARED_BLPOP(Family.SHARED_QUEUE, Effect.TAKE, Verb::blockingPop, Verb::neverQueued);
+  SHARED_BLPOP(Family.SHARED_QUEUE, Effect.TAKE, Verb::blockingPop, Verb::neverQueued),
+
+  // Programs get these only from Substitutes.
+  FCALL(
+      Family.COUNTER,
+      Effect.ADD,
+      (j, c) -> j.fcall(Scripts.ADD_FUNCTION, c.keys(), c.scriptArguments()),
+      Verb::neverQueued),
+  HGETALL_COUNTER(
+      Family.HASH_COUNTER, Effect.READ, (j, c) -> j.hgetAll(c.key()).get("n"), Verb::neverQueued),
+  ZRANGE_SCORE(
+      Family.SCORE,
+      Effect.READ,
+      (j, c) ->
+          j.zrangeWithScores(c.key(), 0, -1).stream().findFirst().map(Tuple::getScore).orElse(null),
+      Verb::neverQueued),
+  LRANGE(Family.LIST, Effect.READ, (j, c) -> j.lrange(c.key(), 0, -1).size(), Verb::neverQueued),
+  SMEMBERS(
+      Family.SCRATCH, Effect.READ, (j, c) -> new TreeSet<>(j.smembers(c.key())), Verb::neverQueued);
 
   /** The timeout of blocking commands. */
   static final int BLOCK_MILLIS = 50;
@@ -192,13 +214,18 @@ enum Verb {
                 : p.eval(script, c.keys(), c.scriptArguments()));
   }
 
+  /** Returns the verbs that a program draws, which excludes the {@link Substitutes}. */
+  static Stream<Verb> basic() {
+    return EnumSet.range(INCRBY, SHARED_BLPOP).stream();
+  }
+
   private static Object blockingPop(JedisCommands jedis, Command command) {
     KeyValue<String, String> popped = jedis.blpop(BLOCK_MILLIS / 1000.0, command.key());
     return popped == null ? null : popped.getValue();
   }
 
   private static Response<?> neverQueued(PipeliningBase batch, Command command) {
-    throw new IllegalArgumentException(command + " blocks and must not be queued in " + batch);
+    throw new IllegalArgumentException(command + " must not be queued in " + batch);
   }
 
   private static Response<?> queuePublish(PipeliningBase batch, Command command) {
@@ -228,7 +255,7 @@ enum Verb {
   }
 
   boolean isScript() {
-    return name().startsWith("EVAL");
+    return name().startsWith("EVAL") || this == FCALL;
   }
 
   boolean blocks() {
