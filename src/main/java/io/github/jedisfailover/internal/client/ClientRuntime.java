@@ -93,7 +93,8 @@ public final class ClientRuntime implements AutoCloseable {
     threads = new DaemonThreads(client);
     events = new EventDispatcher(client, listeners);
     settings = new LiveSettings(config, events, clock);
-    observation = new Observation(config, connections, threads, events, clock, port, observer);
+    observation =
+        new Observation(config, connections, threads, events, clock, port, observer, listeners);
     FailoverMetrics metrics = observation.metrics();
     following = new CausalReads(clock, settings::config);
     pools =

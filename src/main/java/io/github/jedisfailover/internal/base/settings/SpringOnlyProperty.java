@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.settings;
 
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The boolean properties that configure the Spring integration instead of the client. Spring
@@ -16,12 +17,15 @@ public enum SpringOnlyProperty {
   CACHEABLE_FALLBACK(false, "Whether @Cacheable treats an outage as a miss and skips the put."),
   REACTIVE(
       false,
-      "Whether to add a reactive connection factory, with which Lettuce follows the master.");
+      "Whether to add a reactive connection factory, with which Lettuce follows the master."),
+  OBSERVATIONS(
+      null,
+      "Whether each call is a Micrometer observation. The default is true with the preset standard, and false without it.");
 
-  private final boolean byDefault;
+  private final @Nullable Boolean byDefault;
   private final String description;
 
-  SpringOnlyProperty(boolean byDefault, String description) {
+  SpringOnlyProperty(@Nullable Boolean byDefault, String description) {
     this.byDefault = byDefault;
     this.description = description;
   }
@@ -31,7 +35,8 @@ public enum SpringOnlyProperty {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  public boolean byDefault() {
+  /** Returns null if the default depends on other settings. */
+  public @Nullable Boolean byDefault() {
     return byDefault;
   }
 

@@ -1,14 +1,29 @@
 package io.github.jedisfailover.internal.client.observe;
 
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
+import io.github.jedisfailover.internal.base.settings.CallObserverSource;
 import io.github.jedisfailover.metrics.CallObserver;
+import java.util.List;
 
 /** Several observers as one, which never throws. */
 final class CallObservers {
   private CallObservers() {}
 
-  static CallObserver all(CallbackGuard guard, CallObserver first, CallObserver second) {
-    return both(guarded(guard, first), guarded(guard, second));
+  static CallObserver all(
+      CallbackGuard guard,
+      CallObserver meters,
+      CallObserver own,
+      List<FailoverListener> listeners,
+      FailoverConfig config) {
+    CallObserver all = both(guarded(guard, meters), guarded(guard, own));
+    for (FailoverListener listener : listeners) {
+      if (listener instanceof CallObserverSource source) {
+        all = both(all, guarded(guard, source.beside(own, config)));
+      }
+    }
+    return all;
   }
 
   private static CallObserver guarded(CallbackGuard guard, CallObserver port) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverEvent;
+import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
@@ -19,6 +20,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -55,7 +57,8 @@ public final class Observation implements AutoCloseable {
       EventDispatcher events,
       MonotonicClock clock,
       FailoverMetrics port,
-      CallObserver observer) {
+      CallObserver observer,
+      List<FailoverListener> listeners) {
     this.client = config.clientName();
     this.events = events;
     this.clock = clock;
@@ -72,7 +75,7 @@ public final class Observation implements AutoCloseable {
             client,
             config.clientConfig().getDatabase(),
             metrics,
-            CallObservers.all(guard, metrics.calls(), observer),
+            CallObservers.all(guard, metrics.calls(), observer, listeners, config),
             clock,
             new CallWatch.Listener() {
               @Override

@@ -50,7 +50,8 @@ class WritesResumedTest {
                 events,
                 clock,
                 FailoverMetrics.NONE,
-                CallObserver.NONE);
+                CallObserver.NONE,
+                List.of());
         TopologyHub hub =
             new TopologyHub(
                 (before, after) -> {
