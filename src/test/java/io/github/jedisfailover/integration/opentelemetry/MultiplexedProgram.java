@@ -42,8 +42,8 @@ public final class MultiplexedProgram {
       if (Boolean.parseBoolean(arguments[1])) {
         Template.increment(redis);
       }
-      trace("diverted", 1, () -> redis.get("large"));
       trace("slow", 1, () -> incrementDuringPause(redis));
+      trace("diverted", 1, () -> redis.get("large"));
       System.out.println(IDLE);
       System.in.transferTo(OutputStream.nullOutputStream());
     }

@@ -66,6 +66,8 @@ class AotIT {
           """
           jedis-failover.nodes=127.0.0.1:%d
           jedis-failover.election=nodes
+          jedis-failover.observations=true
+          management.endpoints.web.exposure.include=health,metrics
           management.endpoint.health.show-details=always
           server.address=127.0.0.1
           server.port=0
@@ -79,7 +81,11 @@ class AotIT {
       String nodes = StringUtils.collectionToCommaDelimitedString(group.nodes());
       try (BootProcess application = build.start(AOT, MAIN, "--jedis-failover.nodes=" + nodes)) {
         String port = application.awaitLine("PORT");
-        await().untilAsserted(() -> assertThat(health(port)).contains("\"status\":\"UP\""));
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(actuator(port, "health/jedisFailover"))
+                        .contains("\"status\":\"UP\""));
         RedisNode old = group.master();
         awaitCached(application, old, hasOptions);
         group.awaitReplicated();
@@ -88,6 +94,7 @@ class AotIT {
         RedisNode master = group.awaitMasterOtherThan(old);
 
         awaitCached(application, master, hasOptions);
+        assertThat(actuator(port, "metrics/jedis.failover.command")).contains("db.operation");
         assertThat(application.log()).contains("AOT-processed").doesNotContain("fixed address");
       }
     }
@@ -165,8 +172,9 @@ class AotIT {
     build.compile(sources);
   }
 
-  private static String health(String port) throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/health/jedisFailover");
+  private static String actuator(String port, String path)
+      throws IOException, InterruptedException {
+    URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/" + path);
     return HttpClient.newHttpClient()
         .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
         .body();
