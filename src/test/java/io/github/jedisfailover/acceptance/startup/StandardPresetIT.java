@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisPoolConfig;
 
 /** The preset {@code standard} with each failover mode and each client type. */
 @NullMarked
@@ -118,7 +118,7 @@ class StandardPresetIT {
     Consumer<JedisFailoverPool.Builder> preset = builder -> builder.preset(Preset.STANDARD);
     Map<Consumer<JedisFailoverPool.Builder>, Integer> sizes =
         Map.of(
-            builder -> builder.poolConfig(new JedisPoolConfig()), 8,
+            builder -> builder.poolConfig(new ConnectionPoolConfig()), 8,
             builder -> builder.settings(Map.of("pool.maxTotal", 20)), 20,
             builder -> builder.settings(Map.of("pool.testOnBorrow", true)), 200);
     try (RedisServers servers = RedisServers.open()) {
