@@ -42,6 +42,7 @@ class SpringSettingsTest {
     expected.add("jedis-failover.enabled");
     expected.add(CacheableFallback.PROPERTY);
     expected.add(ReactiveSetting.PROPERTY);
+    expected.add("jedis-failover.observations");
     expected.add("management.health.jedis-failover.enabled");
 
     assertThat(properties.keySet()).containsExactlyInAnyOrderElementsOf(expected);
