@@ -8,6 +8,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.SenderContext;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,6 +19,16 @@ final class CallObservations implements CallObserver {
   private static final String NONE = "none";
   private static final KeyValue SYSTEM = KeyValue.of("db.system", "redis");
   private static final KeyValue TRANSPORT = KeyValue.of("net.transport", "IP.TCP");
+
+  /** Redis' own error prefixes. The first word of a script's error could be a key. */
+  private static final Set<String> ERRORS =
+      Set.of(
+          """
+          BUSY BUSYGROUP BUSYKEY CLUSTERDOWN ERR EXECABORT INVALIDOBJ IOERR LOADING MASTERDOWN
+          MISCONF NOAUTH NOGROUP NOPERM NOPROTO NOREPLICAS NOSCRIPT NOTBUSY OOM READONLY UNBLOCKED
+          UNKILLABLE WRONGPASS WRONGTYPE
+          """
+              .split("\\s+"));
 
   private final Supplier<ObservationRegistry> registry;
 
@@ -52,7 +63,7 @@ final class CallObservations implements CallObserver {
     String error = NONE;
     if (result.failure() != null) {
       String prefix = result.errorPrefix();
-      error = prefix.isEmpty() ? result.failure().getClass().getName() : prefix;
+      error = ERRORS.contains(prefix) ? prefix : result.failure().getClass().getName();
       observation.error(new RedisCallException(error));
     }
     observation

@@ -59,9 +59,13 @@ final class ObservationCustomizer
     if (!wanted || !hasRegistry()) {
       return CallObserver.NONE;
     }
+    // Only OpenTelemetry's agent reveals whether it traces Jedis, so the property overrules the
+    // others.
+    boolean agent =
+        property == null ? JavaAgents.traceJedis() : JavaAgents.openTelemetryTracesJedis();
     // Without Micrometer Tracing, an observation is only a timer.
     if (ClassUtils.isPresent("io.micrometer.tracing.Tracer", context.getClassLoader())
-        && (JavaAgents.traceJedis() || OPEN_TELEMETRY_CALLS.equals(own.getClass().getName()))) {
+        && (agent || OPEN_TELEMETRY_CALLS.equals(own.getClass().getName()))) {
       log.info(
           "Redis calls have no observations because a Java agent or OpenTelemetryCalls already traces them");
       return CallObserver.NONE;

@@ -29,7 +29,9 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.support.atomic.RedisAtomicLong;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -140,20 +142,40 @@ class CallObservationsIT {
             });
   }
 
-  @Test
-  void anErrorQuotesNoKeyOrValue() {
+  @ParameterizedTest
+  @CsvSource({
+    "WRONGTYPE SECRET, WRONGTYPE",
+    "SECRET is locked, redis.clients.jedis.exceptions.JedisDataException"
+  })
+  void anErrorQuotesNoKeyOrValue(String error, String type) {
     application()
         .withPropertyValues(STANDARD)
         .run(
             context -> {
               RedisFailoverClient redis = context.getBean(RedisFailoverClient.class);
-              assertThatThrownBy(() -> redis.eval("return redis.error_reply('DENIED secret')"))
-                  .hasMessageContaining("secret");
+              assertThatThrownBy(() -> redis.eval("return redis.error_reply(ARGV[1])", 0, error))
+                  .hasMessageContaining("SECRET");
               assertThat(observed).hasSize(1);
-              assertThat(observed.get(0).getError()).hasMessage("DENIED").hasNoCause();
+              assertThat(observed.get(0).getError()).hasMessage(type).hasNoCause();
               assertThat(observed.get(0).toString())
-                  .contains("error.type='DENIED'")
-                  .doesNotContain("secret");
+                  .contains("error.type='" + type + "'")
+                  .doesNotContain("SECRET");
+            });
+  }
+
+  @Test
+  void theCommandsBeforeMultiAreObserved() {
+    application()
+        .withPropertyValues(STANDARD)
+        .run(
+            context -> {
+              RedisAtomicLong counter =
+                  new RedisAtomicLong("counter", context.getBean(RedisConnectionFactory.class), 1);
+              observed.clear();
+              assertThat(counter.compareAndSet(1, 2)).isTrue();
+              assertThat(observed)
+                  .extracting(Observation.Context::getContextualName)
+                  .containsExactly("watch", "get", "multi set");
             });
   }
 

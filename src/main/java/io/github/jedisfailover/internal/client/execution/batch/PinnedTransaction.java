@@ -162,6 +162,15 @@ final class PinnedTransaction extends AbstractTransaction {
 
   /** Before MULTI. */
   private <T> T atOnce(CommandObject<T> command, boolean harmless) {
+    CallTrace trace = context.watch().begin(command.getArguments());
+    if (trace == null) {
+      return run(command, harmless);
+    }
+    trace.at(node());
+    return trace.around(() -> run(command, harmless));
+  }
+
+  private <T> T run(CommandObject<T> command, boolean harmless) {
     String name = CommandNames.name(command.getArguments());
     DurableWrite write = guarded(name, DataWrites.contain(command.getArguments()));
     try {

@@ -103,25 +103,10 @@ public final class RoutingExecutor implements CommandExecutor {
   public <T> T executeCommand(CommandObject<T> asked) {
     CallTrace trace = context.watch().begin(asked.getArguments());
     try {
-      return trace == null ? execute(asked, null) : observed(asked, trace);
+      return trace == null ? execute(asked, null) : trace.around(() -> execute(asked, trace));
     } catch (ReplyBuilderException e) {
       throw e.thrown();
     }
-  }
-
-  private <T> T observed(CommandObject<T> asked, CallTrace trace) {
-    T reply;
-    try {
-      reply = execute(asked, trace);
-    } catch (RuntimeException e) {
-      trace.ended(e instanceof ReplyBuilderException own ? own.thrown() : e);
-      throw e;
-    } catch (Error e) {
-      trace.ended(new JedisException(e.toString(), e));
-      throw e;
-    }
-    trace.ended(null);
-    return reply;
   }
 
   /**

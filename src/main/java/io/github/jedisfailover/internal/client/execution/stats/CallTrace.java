@@ -1,10 +1,13 @@
 package io.github.jedisfailover.internal.client.execution.stats;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
+import java.util.function.Supplier;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** What an observed call has been through. Not thread-safe: one per call. */
 public final class CallTrace {
@@ -29,6 +32,22 @@ public final class CallTrace {
   /** Adds attempts that have failed without being made. */
   public void skipped(int count) {
     attempts += count;
+  }
+
+  /** Runs the rest of the call, and reports how it ends. */
+  public <T> T around(Supplier<T> rest) {
+    T reply;
+    try {
+      reply = rest.get();
+    } catch (RuntimeException e) {
+      ended(e instanceof ReplyBuilderException own ? own.thrown() : e);
+      throw e;
+    } catch (Error e) {
+      ended(new JedisException(e.toString(), e));
+      throw e;
+    }
+    ended(null);
+    return reply;
   }
 
   /**
