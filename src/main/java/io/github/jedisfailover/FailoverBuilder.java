@@ -258,9 +258,9 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * Sets how many multiplexed writes may be in flight to one node; by default the pool's {@code
-   * maxTotal}. Further writes wait. If the master crashes, each write in flight has an unknown
-   * outcome.
+   * Sets how many multiplexed writes may be in flight on each shared connection; by default the
+   * pool's {@code maxTotal}. Further writes wait. If the master crashes, each write in flight has
+   * an unknown outcome.
    *
    * @param writes 1 to 100,000
    * @return this builder

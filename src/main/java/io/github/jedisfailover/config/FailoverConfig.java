@@ -274,7 +274,7 @@ public final class FailoverConfig {
   }
 
   /**
-   * Returns how many multiplexed writes may be in flight to one node.
+   * Returns how many multiplexed writes may be in flight on each shared connection.
    *
    * @return the limit; empty if the pool's {@code maxTotal} is the limit
    */
@@ -600,9 +600,9 @@ public final class FailoverConfig {
     }
 
     /**
-     * Sets how many multiplexed writes may be in flight to one node; by default the pool's {@code
-     * maxTotal}. Further writes wait. If the master crashes, each write in flight has an unknown
-     * outcome.
+     * Sets how many multiplexed writes may be in flight on each shared connection; by default the
+     * pool's {@code maxTotal}. Further writes wait. If the master crashes, each write in flight has
+     * an unknown outcome.
      *
      * @param writes 1 to 100,000
      * @return this builder

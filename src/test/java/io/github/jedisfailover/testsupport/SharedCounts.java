@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.time.Duration;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 
@@ -13,12 +14,14 @@ import java.util.function.DoubleSupplier;
 public final class SharedCounts implements FailoverMetrics {
   private final LongAdder shared = new LongAdder();
   private final LongAdder bypassed = new LongAdder();
+  private final LongAccumulator largestBatch = new LongAccumulator(Math::max, 0);
   private volatile DoubleSupplier queue;
 
   @Override
   public void measured(MeterDefinition meter, long amount, String... tags) {
     if (meter == FailoverMeter.SHARED_CALLS) {
       shared.add(amount);
+      largestBatch.accumulate(amount);
     } else if (meter == FailoverMeter.SHARED_BYPASSED) {
       bypassed.add(amount);
     }
@@ -33,6 +36,10 @@ public final class SharedCounts implements FailoverMetrics {
 
   public long shared() {
     return shared.sum();
+  }
+
+  public long largestBatch() {
+    return largestBatch.get();
   }
 
   public long bypassed() {

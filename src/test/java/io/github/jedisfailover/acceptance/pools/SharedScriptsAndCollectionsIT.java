@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -244,6 +245,51 @@ class SharedScriptsAndCollectionsIT {
 
     assertThat(counts.shared()).isEqualTo(before + 1);
     assertThat(redis.get("n")).isEqualTo("1");
+  }
+
+  /** Redis runs a whole batch before it replies, so the batch must fit into the socket timeout. */
+  @ParameterizedTest
+  @CsvSource({"eval, ASYNC", "eval, REPLICATED", "hvals, ASYNC"})
+  void aBatchHasNoMoreScriptsOrCollectionReadsThanThePoolHasConnections(
+      String command, Durability durability) throws Exception {
+    stage.source.promise = new WritePromise(1, "");
+    start(
+        b ->
+            b.durability(durability)
+                .copyTimeout(Duration.ofSeconds(10))
+                .sharedWriteLimit(CALLERS)
+                .settings(Map.of("pool.maxTotal", 4)));
+    awaitSharing();
+    Callable<Object> call =
+        "eval".equals(command) ? () -> redis.eval(INCREMENT, 1, "n") : () -> redis.hvals("hash");
+    stage.master.freeze();
+    blocked(call);
+    List<Future<Object>> calls =
+        IntStream.range(0, CALLERS).mapToObj(i -> stage.callers.submit(call)).toList();
+    counts.awaitQueued(CALLERS);
+
+    stage.master.thaw();
+
+    for (Future<Object> queued : calls) {
+      Waits.resultOf(queued);
+    }
+    assertThat(counts.largestBatch()).isEqualTo(4);
+  }
+
+  @Test
+  void shortWritesGetBusyWhileAMultiplexedScriptRuns() throws Exception {
+    start(b -> {});
+    awaitSharing();
+    RedisNode master = stage.master;
+    master.command("CONFIG", "SET", "lua-time-limit", "10");
+    blocked(() -> redis.eval("while true do end"));
+    long before = counts.shared();
+    Future<Long> write = stage.callers.submit(() -> redis.incr("n"));
+    await("a reply to the write").until(() -> counts.shared() > before);
+
+    master.command("SCRIPT", "KILL");
+
+    assertThat(Waits.resultOf(write)).isEqualTo(1);
   }
 
   @Test

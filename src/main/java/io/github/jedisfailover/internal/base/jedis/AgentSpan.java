@@ -31,6 +31,7 @@ public final class AgentSpan<T> extends Connection {
 
   private final Supplier<T> exchange;
   private final Predicate<RuntimeException> diverts;
+  private boolean ran;
   private @Nullable T result;
   private @Nullable RuntimeException failure;
 
@@ -57,13 +58,12 @@ public final class AgentSpan<T> extends Connection {
       Predicate<RuntimeException> diverts) {
     AgentSpan<T> span = new AgentSpan<>(node, exchange, diverts);
     try {
-      if (covers(command)) {
-        span.connect();
-      } else {
+      if (!covers(command)) {
         TRACED.set(new WeakReference<>(command));
         ConnectionFields.discardCommands(span, socket);
         span.executeCommand(new CommandObject<>(command, BuilderFactory.RAW_OBJECT));
       }
+      span.connect();
     } finally {
       if (span.failure == null || !diverts.test(span.failure)) {
         end();
@@ -86,9 +86,16 @@ public final class AgentSpan<T> extends Connection {
     TRACED.remove();
   }
 
-  /** Runs the exchange. This is the only method that {@code sendCommand} calls on a subclass. */
+  /**
+   * Runs the exchange, unless it has run. This is the only method that {@code sendCommand} calls on
+   * a subclass.
+   */
   @Override
   public void connect() {
+    if (ran) {
+      return;
+    }
+    ran = true;
     try {
       result = exchange.get();
     } catch (RuntimeException e) {

@@ -52,9 +52,30 @@ public final class ConnectionFields {
       }
       Protocol.sendCommand(
           (RedisOutputStream) Objects.requireNonNull(OUTPUT).get(connection), command);
+    } catch (JedisConnectionException e) {
+      JedisConnectionException explained = withServerError(connection, e);
+      connection.setBroken();
+      throw explained;
     } catch (RuntimeException | Error e) {
       connection.setBroken();
       throw e;
+    }
+  }
+
+  /** A server that rejects a request sends its reason before it closes the connection. */
+  private static JedisConnectionException withServerError(
+      Connection connection, JedisConnectionException failure) {
+    RedisInputStream input = (RedisInputStream) Objects.requireNonNull(INPUT).get(connection);
+    if (input == null || connection.isBroken()) {
+      return failure;
+    }
+    try {
+      String error = Protocol.readErrorLineIfPossible(input);
+      return error == null || error.isEmpty()
+          ? failure
+          : new JedisConnectionException(error, failure.getCause());
+    } catch (RuntimeException e) {
+      return failure;
     }
   }
 

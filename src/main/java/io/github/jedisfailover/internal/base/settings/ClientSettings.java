@@ -91,7 +91,7 @@ final class ClientSettings {
                 Integer.class,
                 (d, t) -> d.client.sharedWriteLimit(t.number(1, 100_000)))
             .about(
-                "Maximum multiplexed writes in flight to one node. The default is the pool's maximum size.")
+                "Maximum multiplexed writes in flight on each shared connection. The default is the pool's maximum size.")
             .shown(c -> c.sharedWriteLimit().orElse(c.poolConfig().getMaxTotal())),
         Setting.of("zone", String.class, ClientSettings::zone)
             .about("Zone of this client. Reads prefer nodes in this zone."),

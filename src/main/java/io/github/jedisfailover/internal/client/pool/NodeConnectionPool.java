@@ -121,7 +121,7 @@ final class NodeConnectionPool extends ConnectionPool {
   private boolean isBack(Connection connection) {
     boolean back = connection instanceof NodeConnection known && known.isBack();
     if (back) {
-      owner.longReads().end(connection);
+      owner.longReads().end(connection, true);
       owner.meter().back((NodeConnection) connection);
     }
     return back;

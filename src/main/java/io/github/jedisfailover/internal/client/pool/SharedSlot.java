@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.SharedNodeSocket;
+import io.github.jedisfailover.internal.client.pool.multiplex.InFlightLimits;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.topology.NodeRole;
@@ -144,7 +145,7 @@ final class SharedSlot {
     SharedConnection shared =
         new SharedConnection(
             new SharedNodeSocket(connection, live),
-            writes ? multiplexing.writeLimit(pool) : 0,
+            new InFlightLimits(writes ? multiplexing.writeLimit(pool) : 0, pool.mostLent()),
             use == SharedUse.REPLICATED,
             clock,
             this::sent);

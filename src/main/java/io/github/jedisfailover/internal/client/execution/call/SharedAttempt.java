@@ -80,10 +80,9 @@ final class SharedAttempt<T> implements Exchange<T> {
     this.call = call;
     this.kind = kind;
     if (kind != Kind.SHORT) {
-      call.readToEnd();
+      call.markCostly();
     }
     if (kind == Kind.COLLECTION_READ) {
-      call.holdReadsIfLate();
       call.queueWhile(() -> !lane.pool().evidence().isUnresponsive());
     }
     queued = context.failsFast() ? NodeChecks.untilDown(lane.pool()) : null;
@@ -177,7 +176,11 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (waitsForReplicas) {
       return SharedUse.REPLICATED;
     }
-    return kind == Kind.COLLECTION_READ ? SharedUse.COLLECTIONS : SharedUse.GENERAL;
+    return switch (kind) {
+      case SCRIPT -> SharedUse.SCRIPTS;
+      case COLLECTION_READ -> SharedUse.COLLECTIONS;
+      default -> SharedUse.GENERAL;
+    };
   }
 
   /**
@@ -209,7 +212,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       throw e;
     } finally {
       if (longRead) {
-        lane.pool().longReads().end(call);
+        lane.pool().longReads().end(call, call.hasReply());
       }
     }
   }
@@ -302,6 +305,8 @@ final class SharedAttempt<T> implements Exchange<T> {
     lane.pool().evidence().served();
     if (call.wasAtWriteLimit()) {
       lane.pool().sharing().advice().reachedWriteLimit(lane.pool(), context.clock().nanos());
+    } else if (call.wasAtCostlyLimit()) {
+      lane.pool().sharing().advice().reachedCostlyLimit(lane.pool(), context.clock().nanos());
     }
     recordAtMaster(call.reply());
     try {

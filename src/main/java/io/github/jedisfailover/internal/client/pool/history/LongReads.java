@@ -41,10 +41,14 @@ public final class LongReads {
     }
   }
 
-  /** Ends the read that began with this key, if there is one. */
-  public void end(Object key) {
+  /**
+   * Ends the read that began with this key, if there is one.
+   *
+   * @param sent whether its time may count as a round trip
+   */
+  public void end(Object key, boolean sent) {
     Read read = reads.remove(key);
-    if (read != null) {
+    if (read != null && sent) {
       long nanos = clock.nanos() - read.start;
       if (!read.connection.isBroken() && nanos < LONGEST_ROUND_TRIP_NANOS) {
         evidence.measured(nanos);

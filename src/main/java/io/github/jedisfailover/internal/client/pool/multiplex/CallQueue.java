@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ final class CallQueue {
       new JedisConnectionException(
           "The shared connection was closed because the JVM ran out of memory");
   private final int maxWrites;
+  private final int maxCostly;
   private final MonotonicClock clock;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
   // Reads overtake writes that are held back.
@@ -43,6 +45,7 @@ final class CallQueue {
   private final AtomicLong waiting = new AtomicLong();
   // Writes in the upper half, all bytes in the lower.
   private final AtomicLong inFlight = new AtomicLong();
+  private final AtomicInteger costlyInFlight = new AtomicInteger();
   private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
   private volatile @Nullable SharedCall lastSent;
   private volatile @Nullable SharedCall late; // Further writes wait for this call's reply.
@@ -50,12 +53,9 @@ final class CallQueue {
   private volatile boolean doubted;
   private boolean writesFirst; // Only used by the thread that takes calls.
 
-  /**
-   * @param maxWrites the limit for writes in flight, whose outcomes are unknown if the server
-   *     crashes
-   */
-  CallQueue(int maxWrites, MonotonicClock clock) {
-    this.maxWrites = maxWrites;
+  CallQueue(InFlightLimits limits, MonotonicClock clock) {
+    maxWrites = limits.writes();
+    maxCostly = limits.costly();
     this.clock = clock;
   }
 
@@ -93,6 +93,10 @@ final class CallQueue {
       if (goes) {
         long sentWrites = inFlight.addAndGet(weight(call)) / ONE_CALL;
         call.atWriteLimit = call.writes && sentWrites >= maxWrites && !writes.isEmpty();
+        if (call.costly) {
+          int sentCostly = costlyInFlight.incrementAndGet();
+          call.atCostlyLimit = sentCostly >= maxCostly && !(call.writes ? writes : reads).isEmpty();
+        }
         lastSent = call;
         try {
           sent.add(call);
@@ -117,11 +121,20 @@ final class CallQueue {
       return null;
     }
     if (!admitsWrite(now)) {
-      return reads.poll();
+      return poll(reads);
     }
     writesFirst = !writesFirst;
-    SharedCall call = (writesFirst ? writes : reads).poll();
-    return call != null ? call : (writesFirst ? reads : writes).poll();
+    SharedCall call = poll(writesFirst ? writes : reads);
+    return call != null ? call : poll(writesFirst ? reads : writes);
+  }
+
+  private @Nullable SharedCall poll(Queue<SharedCall> queue) {
+    return admitsFirst(queue) ? queue.poll() : null;
+  }
+
+  private boolean admitsFirst(Queue<SharedCall> queue) {
+    SharedCall first = queue.peek();
+    return first != null && (!first.costly || costlyInFlight.get() < maxCostly);
   }
 
   private boolean admitsWrite(long sentNow) {
@@ -131,20 +144,19 @@ final class CallQueue {
 
   private boolean holdsReads() {
     SharedCall awaited = late;
-    return awaited != null && awaited.holdsReads && awaited == sent.peek();
+    return awaited != null && awaited.costly && awaited == sent.peek();
   }
 
   /**
    * Holds back further writes until an overdue reply arrives, because a late server may be
-   * crashing. An overdue call may also {@link SharedCall#holdReadsIfLate hold reads}. The sending
-   * thread calls it before each batch.
+   * crashing. A costly call also holds reads. The sending thread calls it before each batch.
    *
    * @param due a call that was sent before this time is overdue
    */
   void holdIfLate(long due) {
     SharedCall oldest = sent.peek();
     late =
-        oldest != null && (writesInFlight() > 0 || oldest.holdsReads) && oldest.sentAt - due < 0
+        oldest != null && (writesInFlight() > 0 || oldest.costly) && oldest.sentAt - due < 0
             ? oldest
             : null;
   }
@@ -159,7 +171,7 @@ final class CallQueue {
     return !sealed
         && now % ONE_CALL < WINDOW_BYTES
         && !holdsReads()
-        && (!reads.isEmpty() || !writes.isEmpty() && admitsWrite(now));
+        && (admitsFirst(reads) || admitsFirst(writes) && admitsWrite(now));
   }
 
   /** Returns the call whose reply comes next, or null if no reply is expected. */
@@ -177,6 +189,9 @@ final class CallQueue {
     SharedCall call = sent.element();
     call.end(State.SENT, State.ANSWERED);
     sent.remove();
+    if (call.costly) {
+      costlyInFlight.decrementAndGet();
+    }
     inFlight.addAndGet(-weight(call));
   }
 
@@ -268,7 +283,7 @@ final class CallQueue {
   }
 
   boolean hasNextWrite() {
-    return !writes.isEmpty() && admitsWrite(inFlight.get());
+    return admitsFirst(writes) && admitsWrite(inFlight.get());
   }
 
   void forEach(Consumer<SharedCall> action) {

@@ -350,11 +350,11 @@ final class Multiplexer implements Transport {
 
   /**
    * Abandons the connection because large replies block it. Only writes in flight wait for their
-   * replies, unless the current reply must be read to its end.
+   * replies, unless the calls are costly.
    */
   private void clogged(SharedCall current) {
     queue.seal();
-    if (current.readToEnd) {
+    if (current.costly) {
       return;
     }
     boolean readsOnly = !writing.get() && queue.writesInFlight() == 0;

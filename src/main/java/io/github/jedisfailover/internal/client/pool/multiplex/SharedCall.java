@@ -50,8 +50,7 @@ public final class SharedCall {
   long answerBy;
   int timeoutMillis;
   boolean mayRead;
-  boolean readToEnd;
-  boolean holdsReads;
+  boolean costly;
   boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   boolean expires; // Whether no thread may send the call once it is overdue.
@@ -70,6 +69,7 @@ public final class SharedCall {
   boolean resuming; // Whether ResumingCallers wakes the caller once the call is answered.
   volatile boolean large;
   boolean atWriteLimit;
+  boolean atCostlyLimit;
   int batchSize; // Only set in the first call of a batch.
   long queuedNanos; // Only set in the first call of a batch.
 
@@ -107,17 +107,13 @@ public final class SharedCall {
     expires = true;
   }
 
-  /** Has a large reply read to its end, so that neither this call nor one behind it runs again. */
-  public void readToEnd() {
-    readToEnd = true;
-  }
-
   /**
-   * Keeps further reads queued while this call's reply is late. If they were sent, they would time
-   * out with it, before their own socket timeout, and run a second time elsewhere.
+   * Marks a script or a collection read, which can take any time and have any reply. It must not
+   * run twice, so a large reply is read to its end. While its reply is late, further calls stay
+   * queued, because they would otherwise time out with it before their own socket timeout.
    */
-  public void holdReadsIfLate() {
-    holdsReads = true;
+  public void markCostly() {
+    costly = true;
   }
 
   /**
@@ -215,6 +211,11 @@ public final class SharedCall {
   /** Returns whether this write reached the limit for writes in flight while others were queued. */
   public boolean wasAtWriteLimit() {
     return atWriteLimit;
+  }
+
+  /** Works like {@link #wasAtWriteLimit} for the limit of costly calls. */
+  public boolean wasAtCostlyLimit() {
+    return atCostlyLimit;
   }
 
   /** Returns whether the reply was large enough to delay other calls. */

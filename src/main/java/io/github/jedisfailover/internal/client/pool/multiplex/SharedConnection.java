@@ -52,12 +52,11 @@ public final class SharedConnection {
   /**
    * Must be called by the thread that will {@link #serve} the connection.
    *
-   * @param maxWrites the limit for writes in flight; 0 if the connection carries only reads
    * @param batched whether each call comes with a {@link Batch}
    */
   public SharedConnection(
       SharedSocket socket,
-      int maxWrites,
+      InFlightLimits limits,
       boolean batched,
       MonotonicClock clock,
       BatchListener batches)
@@ -65,7 +64,7 @@ public final class SharedConnection {
     this.socket = socket;
     this.clock = clock;
     this.batches = batches;
-    queue = new CallQueue(maxWrites, clock);
+    queue = new CallQueue(limits, clock);
     transport =
         batched
             ? new SerialBatchRunner(queue, socket, clock, connectionThread)

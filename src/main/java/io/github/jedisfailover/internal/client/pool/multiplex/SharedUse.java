@@ -5,11 +5,17 @@ import org.jspecify.annotations.NullMarked;
 /** What a shared connection carries. A node has at most one connection for each use. */
 @NullMarked
 public enum SharedUse {
-  /** Quick reads, and writes that do not wait for replicas. */
+  /** Short reads, and short writes that do not wait for replicas. */
   GENERAL(""),
 
   /** Writes that wait for replicas. Their {@code WAIT} would block other calls. */
   REPLICATED(" of replicated writes"),
+
+  /**
+   * Scripts that do not wait for replicas. Redis does not serve the connection of a slow script, so
+   * other commands there would time out instead of getting {@code BUSY}.
+   */
+  SCRIPTS(" of scripts"),
 
   /**
    * Reads whose cost depends on the size of a collection. They must not run twice, whereas a quick

@@ -27,7 +27,7 @@ import redis.clients.jedis.Protocol;
 class BusyProcessorsIT {
   private final RedisServers servers = RedisServers.open();
   private final DaemonThreads threads = new DaemonThreads("busy");
-  private final CallQueue queue = new CallQueue(1, MonotonicClock.SYSTEM);
+  private final CallQueue queue = new CallQueue(new InFlightLimits(1, 1), MonotonicClock.SYSTEM);
   private Multiplexer transport;
 
   @BeforeEach

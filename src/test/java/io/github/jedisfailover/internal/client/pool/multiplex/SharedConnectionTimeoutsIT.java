@@ -33,7 +33,8 @@ class SharedConnectionTimeoutsIT {
         DaemonThreads threads = new DaemonThreads("closed")) {
       SharedSocket socket = connect(servers.start(), threads);
       SharedConnection shared =
-          new SharedConnection(socket, 8, false, MonotonicClock.SYSTEM, (calls, nanos) -> {});
+          new SharedConnection(
+              socket, new InFlightLimits(8, 1), false, MonotonicClock.SYSTEM, (calls, nanos) -> {});
       assertThat(shared.run(increment())).isEqualTo(SharedCall.State.ANSWERED);
 
       socket.connection().setSoTimeout(1);
@@ -69,7 +70,9 @@ class SharedConnectionTimeoutsIT {
             }
           };
       SharedSocket socket = connect(servers.start(), threads);
-      shared.set(new SharedConnection(socket, 8, false, clock, (calls, nanos) -> {}));
+      shared.set(
+          new SharedConnection(
+              socket, new InFlightLimits(8, 1), false, clock, (calls, nanos) -> {}));
 
       assertThat(shared.get().run(call)).isEqualTo(SharedCall.State.ANSWERED);
       assertThat(call.reply()).isEqualTo(1L);

@@ -132,7 +132,11 @@ class SilentServerIT {
           try {
             opened.complete(
                 new SharedConnection(
-                    socket, maxWrites, false, MonotonicClock.SYSTEM, (calls, nanos) -> {}));
+                    socket,
+                    new InFlightLimits(maxWrites, 1),
+                    false,
+                    MonotonicClock.SYSTEM,
+                    (calls, nanos) -> {}));
             // At a replica no thread serves the connection, so that a caller is always the reader.
             if (maxWrites > 0) {
               reminders.serve(opened.join());
