@@ -20,6 +20,7 @@ import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -249,9 +250,9 @@ class SharedScriptsAndCollectionsIT {
 
   /** Redis runs a whole batch before it replies, so the batch must fit into the socket timeout. */
   @ParameterizedTest
-  @CsvSource({"eval, ASYNC", "eval, REPLICATED", "hvals, ASYNC"})
-  void aBatchHasNoMoreScriptsOrCollectionReadsThanThePoolHasConnections(
-      String command, Durability durability) throws Exception {
+  @CsvSource({"eval, ASYNC", "eval, REPLICATED", "lpos, ASYNC"})
+  void slowScriptsAndCollectionReadsAreSentInSmallBatches(String command, Durability durability)
+      throws Exception {
     stage.source.promise = new WritePromise(1, "");
     start(
         b ->
@@ -259,9 +260,14 @@ class SharedScriptsAndCollectionsIT {
                 .copyTimeout(Duration.ofSeconds(10))
                 .sharedWriteLimit(CALLERS)
                 .settings(Map.of("pool.maxTotal", 4)));
-    awaitSharing();
+    String fill = "for i = 1, 500 do redis.call('rpush', 'list', unpack(ARGV)) end";
+    redis.eval(fill, List.of(), Collections.nCopies(2_000, "element"));
+    // Each call takes milliseconds, because it searches a million elements.
     Callable<Object> call =
-        "eval".equals(command) ? () -> redis.eval(INCREMENT, 1, "n") : () -> redis.hvals("hash");
+        "eval".equals(command)
+            ? () -> redis.eval("return redis.call('lpos', KEYS[1], 'none')", 1, "list")
+            : () -> redis.lpos("list", "none");
+    awaitSharing();
     stage.master.freeze();
     blocked(call);
     List<Future<Object>> calls =
@@ -273,7 +279,7 @@ class SharedScriptsAndCollectionsIT {
     for (Future<Object> queued : calls) {
       Waits.resultOf(queued);
     }
-    assertThat(counts.largestBatch()).isEqualTo(4);
+    assertThat(counts.largestBatch()).isBetween(4L, 8L);
   }
 
   @Test

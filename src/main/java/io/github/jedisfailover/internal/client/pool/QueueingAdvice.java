@@ -44,14 +44,7 @@ public final class QueueingAdvice {
           pool,
           "sharedWriteLimit",
           pool.sharing().writeLimit(pool),
-          queueing -> queueing.servedAtLimit(now));
-    }
-  }
-
-  /** Records a successful script or collection read behind which others had to wait there. */
-  public void reachedCostlyLimit(NodePool pool, long now) {
-    if (!logged) {
-      record(pool, "pool.maxTotal", pool.mostLent(), queueing -> queueing.servedAtLimit(now));
+          queueing -> queueing.servedAtWriteLimit(now));
     }
   }
 
@@ -73,8 +66,8 @@ public final class QueueingAdvice {
     log.warn(
         "[{}] calls keep queueing for the healthy node {}, because {} is {}. The"
             + " recommended settings are sharedConnections: all, with sharedWriteLimit at the"
-            + " number of concurrent calls. For scripts, collection reads and calls that are"
-            + " not multiplexed, raise pool.maxTotal and pool.maxIdle",
+            + " number of concurrent calls. For calls that cannot be multiplexed, raise"
+            + " pool.maxTotal and pool.maxIdle",
         pool.meter().name(),
         pool.address(),
         setting,

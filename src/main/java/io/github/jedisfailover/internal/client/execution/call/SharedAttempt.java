@@ -305,8 +305,6 @@ final class SharedAttempt<T> implements Exchange<T> {
     lane.pool().evidence().served();
     if (call.wasAtWriteLimit()) {
       lane.pool().sharing().advice().reachedWriteLimit(lane.pool(), context.clock().nanos());
-    } else if (call.wasAtCostlyLimit()) {
-      lane.pool().sharing().advice().reachedCostlyLimit(lane.pool(), context.clock().nanos());
     }
     recordAtMaster(call.reply());
     try {

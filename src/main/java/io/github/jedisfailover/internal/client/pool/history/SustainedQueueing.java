@@ -32,8 +32,8 @@ public final class SustainedQueueing {
     counted = counted || connections.add(connectionId) && connections.size() > poolSize / 2;
   }
 
-  /** Records a call that reached a limit of a shared connection. */
-  public void servedAtLimit(long now) {
+  /** Records a write that reached the limit of a shared connection. */
+  public void servedAtWriteLimit(long now) {
     advance(now);
     counted = true;
   }

@@ -35,7 +35,7 @@ final class CallQueue {
       new JedisConnectionException(
           "The shared connection was closed because the JVM ran out of memory");
   private final int maxWrites;
-  private final int maxCostly;
+  private final CostlyLimit costlyLimit;
   private final MonotonicClock clock;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
   // Reads overtake writes that are held back.
@@ -55,7 +55,7 @@ final class CallQueue {
 
   CallQueue(InFlightLimits limits, MonotonicClock clock) {
     maxWrites = limits.writes();
-    maxCostly = limits.costly();
+    costlyLimit = new CostlyLimit(limits.costly(), clock.nanos());
     this.clock = clock;
   }
 
@@ -94,8 +94,7 @@ final class CallQueue {
         long sentWrites = inFlight.addAndGet(weight(call)) / ONE_CALL;
         call.atWriteLimit = call.writes && sentWrites >= maxWrites && !writes.isEmpty();
         if (call.costly) {
-          int sentCostly = costlyInFlight.incrementAndGet();
-          call.atCostlyLimit = sentCostly >= maxCostly && !(call.writes ? writes : reads).isEmpty();
+          costlyInFlight.incrementAndGet();
         }
         lastSent = call;
         try {
@@ -134,7 +133,7 @@ final class CallQueue {
 
   private boolean admitsFirst(Queue<SharedCall> queue) {
     SharedCall first = queue.peek();
-    return first != null && (!first.costly || costlyInFlight.get() < maxCostly);
+    return first != null && (!first.costly || costlyInFlight.get() < costlyLimit.at(clock.nanos()));
   }
 
   private boolean admitsWrite(long sentNow) {
@@ -190,6 +189,7 @@ final class CallQueue {
     call.end(State.SENT, State.ANSWERED);
     sent.remove();
     if (call.costly) {
+      costlyLimit.answered(call.sentAt, clock.nanos());
       costlyInFlight.decrementAndGet();
     }
     inFlight.addAndGet(-weight(call));

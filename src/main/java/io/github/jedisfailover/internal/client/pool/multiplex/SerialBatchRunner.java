@@ -57,10 +57,12 @@ final class SerialBatchRunner implements Transport {
   private void run(List<SharedCall> calls) {
     SharedCall first = calls.get(0);
     first.batchSize = calls.size();
-    first.queuedNanos = clock.nanos() - first.queuedAt;
+    long now = clock.nanos();
+    first.queuedNanos = now - first.queuedAt;
     Batch batch = Objects.requireNonNull(first.batch);
     for (SharedCall call : calls) {
       call.goesWith(batch);
+      call.sentAt = now;
     }
     batch.run(calls);
     heardAt = clock.nanos();

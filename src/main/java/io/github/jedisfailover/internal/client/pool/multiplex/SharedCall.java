@@ -69,7 +69,6 @@ public final class SharedCall {
   boolean resuming; // Whether ResumingCallers wakes the caller once the call is answered.
   volatile boolean large;
   boolean atWriteLimit;
-  boolean atCostlyLimit;
   int batchSize; // Only set in the first call of a batch.
   long queuedNanos; // Only set in the first call of a batch.
 
@@ -211,11 +210,6 @@ public final class SharedCall {
   /** Returns whether this write reached the limit for writes in flight while others were queued. */
   public boolean wasAtWriteLimit() {
     return atWriteLimit;
-  }
-
-  /** Works like {@link #wasAtWriteLimit} for the limit of costly calls. */
-  public boolean wasAtCostlyLimit() {
-    return atCostlyLimit;
   }
 
   /** Returns whether the reply was large enough to delay other calls. */
