@@ -176,6 +176,19 @@ class SharedScriptsAndCollectionsIT {
         .isInstanceOf(ReplicaUnavailableException.class);
   }
 
+  @ParameterizedTest(name = "{0} bytes")
+  @CsvSource({"20000, true", "40000, false"})
+  void valuesUpTo32KibStayMultiplexed(int bytes, boolean multiplexed) {
+    start(b -> {});
+    awaitSharing();
+    redis.set("own", "x".repeat(bytes));
+    stage.master.command("SET", "foreign", "x".repeat(bytes));
+    redis.get("foreign");
+
+    assertThat(counts.shares(() -> redis.get("own"))).isEqualTo(multiplexed);
+    assertThat(counts.shares(() -> redis.get("foreign"))).isEqualTo(multiplexed);
+  }
+
   @ParameterizedTest(name = "at a replica: {0}")
   @ValueSource(booleans = {false, true})
   void aLargeCollectionIsReadOnceAndThenUsesThePool(boolean atReplica) {

@@ -16,6 +16,11 @@ public final class SharedCommands {
   /** The maximum size of a multiplexed command. */
   public static final int MOST_BYTES = 8 << 10;
 
+  private static final int LARGE_BYTES = 16 << 10;
+
+  /** A higher limit would let the replies of one batch take more of the server's memory. */
+  private static final int LARGE_BYTES_OF_ALL = 32 << 10;
+
   /** The maximum number of bytes that RESP adds to an argument. */
   private static final int FRAME_BYTES = 9;
 
@@ -64,6 +69,16 @@ public final class SharedCommands {
             || command.size() <= NAME_AND_KEY
                 && CommandTraits.has(command, Trait.MULTIPLEXED_WITHOUT_COUNT);
     return listed && !command.isBlocking();
+  }
+
+  /** Returns the size of a reply above which later calls for its key use the pool. */
+  public static int largeReplyBytes(SharedConnections setting) {
+    return setting == SharedConnections.ALL ? LARGE_BYTES_OF_ALL : LARGE_BYTES;
+  }
+
+  /** Works like {@link #largeReplyBytes} for the size of a write. */
+  public static int largeWriteBytes(SharedConnections setting) {
+    return setting == SharedConnections.ALL ? LARGE_BYTES_OF_ALL : MOST_BYTES;
   }
 
   /** Returns the approximate size of the command in RESP. */

@@ -108,7 +108,8 @@ final class SharedAttempt<T> implements Exchange<T> {
       @Nullable DurableWrite write) {
     FailoverConfig config = context.config();
     CommandArguments arguments = command.getArguments();
-    Kind kind = SharedCommands.kindOf(arguments, config.sharedConnections());
+    SharedConnections setting = config.sharedConnections();
+    Kind kind = SharedCommands.kindOf(arguments, setting);
     if (kind == Kind.POOLED || CommandHooks.mayBeIn(command)) {
       return null;
     }
@@ -116,7 +117,9 @@ final class SharedAttempt<T> implements Exchange<T> {
     long now = context.clock().nanos();
     long bytes = SharedCommands.bytes(arguments);
     if (bytes > SharedCommands.MOST_BYTES) {
-      if (kind == Kind.SHORT && arguments.getKeys().size() == 1) {
+      if (kind == Kind.SHORT
+          && arguments.getKeys().size() == 1
+          && bytes > SharedCommands.largeWriteBytes(setting)) {
         multiplexing.largeKeys().add(arguments, now); // A later read of this key will be large too.
       }
       return null;
@@ -136,10 +139,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     SharedConnection shared =
         fits
             ? lane.pool()
-                .shared(
-                    useFor(kind, waitsForReplicas),
-                    config.sharedConnections() != SharedConnections.AUTO,
-                    now)
+                .shared(useFor(kind, waitsForReplicas), setting != SharedConnections.AUTO, now)
             : null;
     if (shared == null) {
       multiplexing.bypassed(lane.pool().role());
@@ -147,6 +147,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);
+    call.largeAbove(SharedCommands.largeReplyBytes(setting));
     long left = Deadline.replyMillis(config, context.isLimited(), now - start) * 1_000_000L;
     boolean shortOfTime =
         context.isLimited() || left > 0 && left < socketNanos(config) && !waitsForReplicas;

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the replies of calls, and measures their size. Only one thread at a time may use it. */
 @NullMarked
 final class ReplyReader implements ReplyStream.Listener {
-  /** A longer reply should use a pooled connection. */
-  static final int LARGE_BYTES = 16 << 10;
-
   /** This many bytes of large replies in quick succession count as blocking the connection. */
   static final int CLOG_BYTES = 256 << 10;
 
@@ -53,7 +50,7 @@ final class ReplyReader implements ReplyStream.Listener {
       call.replyAfter = in.next();
     }
     long bytes = in.position() - currentBegin;
-    if (bytes > LARGE_BYTES) {
+    if (bytes > call.largeBytes) {
       call.large = true;
       largeBytes += bytes;
     }
@@ -68,7 +65,7 @@ final class ReplyReader implements ReplyStream.Listener {
   public void awaitsInput() {
     onWait.run();
     long bytes = in.position() - currentBegin;
-    if (bytes > LARGE_BYTES && current != null) {
+    if (current != null && bytes > current.largeBytes) {
       current.large = true;
       if (largeBytes + bytes > CLOG_BYTES) {
         onClog.accept(current);

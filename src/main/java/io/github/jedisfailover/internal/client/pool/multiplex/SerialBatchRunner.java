@@ -70,7 +70,7 @@ final class SerialBatchRunner implements Transport {
       queue.seal(); // The connection broke after the last call's reply.
     }
     for (SharedCall call : calls) {
-      call.large = bytes(call.reply()) > ReplyReader.LARGE_BYTES;
+      call.large = bytes(call.reply()) > call.largeBytes;
       queue.answered();
     }
   }
@@ -83,8 +83,8 @@ final class SerialBatchRunner implements Transport {
     } else if (reply instanceof Map.Entry<?, ?> pair) {
       bytes += bytes(pair.getKey()) + bytes(pair.getValue());
     } else if (reply instanceof List<?> elements) {
-      for (int i = 0; i < elements.size() && bytes <= ReplyReader.LARGE_BYTES; i++) {
-        bytes += bytes(elements.get(i));
+      for (Object element : elements) {
+        bytes += bytes(element);
       }
     }
     return bytes;

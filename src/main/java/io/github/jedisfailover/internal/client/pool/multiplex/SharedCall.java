@@ -51,6 +51,7 @@ public final class SharedCall {
   int timeoutMillis;
   boolean mayRead;
   boolean costly;
+  int largeBytes = Integer.MAX_VALUE;
   boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   boolean expires; // Whether no thread may send the call once it is overdue.
@@ -104,6 +105,11 @@ public final class SharedCall {
   public void withdrawIfLate() {
     mayBeSentLate = false;
     expires = true;
+  }
+
+  /** Sets the size above which the reply {@link #wasLarge() is large}. */
+  public void largeAbove(int replyBytes) {
+    largeBytes = replyBytes;
   }
 
   /**
