@@ -78,6 +78,7 @@ class SharedScriptsAndCollectionsIT {
         .until(
             () ->
                 counts.shares(() -> redis.eval(INCREMENT, 1, "warm"))
+                    && counts.shares(() -> redis.incr("warm"))
                     && counts.shares(() -> redis.get("warm"))
                     && counts.shares(() -> redis.hkeys("none")));
   }
@@ -174,6 +175,25 @@ class SharedScriptsAndCollectionsIT {
 
     assertThatThrownBy(() -> redis.within(Duration.ofMillis(50)).hvals("hash"))
         .isInstanceOf(ReplicaUnavailableException.class);
+  }
+
+  /** The server holds the replies of all reads in flight, which count towards its memory. */
+  @Test
+  void atMost256ReadsAreInFlight() throws Exception {
+    start(b -> {});
+    awaitSharing();
+    stage.master.freeze();
+    List<Future<String>> reads =
+        IntStream.range(0, 256 + CALLERS)
+            .mapToObj(i -> stage.callers.submit(() -> redis.get("none")))
+            .toList();
+    counts.awaitQueued(CALLERS);
+
+    stage.master.thaw();
+
+    for (Future<String> read : reads) {
+      assertThat(Waits.resultOf(read)).isNull();
+    }
   }
 
   @ParameterizedTest(name = "{0} bytes")
@@ -295,9 +315,11 @@ class SharedScriptsAndCollectionsIT {
     assertThat(counts.largestBatch()).isBetween(4L, 8L);
   }
 
-  @Test
-  void shortWritesGetBusyWhileAMultiplexedScriptRuns() throws Exception {
-    start(b -> {});
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void shortWritesGetBusyWhileAMultiplexedScriptRuns(Durability durability) throws Exception {
+    stage.source.promise = new WritePromise(1, "");
+    start(b -> b.durability(durability));
     awaitSharing();
     RedisNode master = stage.master;
     master.command("CONFIG", "SET", "lua-time-limit", "10");

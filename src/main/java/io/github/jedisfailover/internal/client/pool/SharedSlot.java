@@ -146,7 +146,7 @@ final class SharedSlot {
         new SharedConnection(
             new SharedNodeSocket(connection, live),
             new InFlightLimits(writes ? multiplexing.writeLimit(pool) : 0, pool.mostLent()),
-            use == SharedUse.REPLICATED,
+            use.waitsForReplicas(),
             clock,
             this::sent);
     current = shared;

@@ -16,9 +16,11 @@ public final class SharedCommands {
   /** The maximum size of a multiplexed command. */
   public static final int MOST_BYTES = 8 << 10;
 
+  /** With {@code all}, this limit for reads in flight keeps their usual replies within 8 MiB. */
+  public static final int MOST_READS_OF_ALL = 256;
+
   private static final int LARGE_BYTES = 16 << 10;
 
-  /** A higher limit would let the replies of one batch take more of the server's memory. */
   private static final int LARGE_BYTES_OF_ALL = 32 << 10;
 
   /** The maximum number of bytes that RESP adds to an argument. */

@@ -148,6 +148,9 @@ final class SharedAttempt<T> implements Exchange<T> {
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);
     call.largeAbove(SharedCommands.largeReplyBytes(setting));
+    if (setting == SharedConnections.ALL && !call.writes()) {
+      call.oneOfAtMost(SharedCommands.MOST_READS_OF_ALL);
+    }
     long left = Deadline.replyMillis(config, context.isLimited(), now - start) * 1_000_000L;
     boolean shortOfTime =
         context.isLimited() || left > 0 && left < socketNanos(config) && !waitsForReplicas;
@@ -174,13 +177,10 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   private static SharedUse useFor(Kind kind, boolean waitsForReplicas) {
-    if (waitsForReplicas) {
-      return SharedUse.REPLICATED;
-    }
     return switch (kind) {
-      case SCRIPT -> SharedUse.SCRIPTS;
+      case SCRIPT -> waitsForReplicas ? SharedUse.REPLICATED_SCRIPTS : SharedUse.SCRIPTS;
       case COLLECTION_READ -> SharedUse.COLLECTIONS;
-      default -> SharedUse.GENERAL;
+      default -> waitsForReplicas ? SharedUse.REPLICATED : SharedUse.GENERAL;
     };
   }
 

@@ -161,7 +161,7 @@ final class CallQueue {
   }
 
   private static long weight(SharedCall call) {
-    return (call.writes ? ONE_CALL : 0) + call.bytes;
+    return (call.writes ? ONE_CALL : 0) + call.windowBytes;
   }
 
   /** Whether {@link #take} has something to do. */

@@ -51,6 +51,7 @@ public final class SharedCall {
   int timeoutMillis;
   boolean mayRead;
   boolean costly;
+  int windowBytes; // What the call takes of the limit for bytes in flight.
   int largeBytes = Integer.MAX_VALUE;
   boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
@@ -81,6 +82,7 @@ public final class SharedCall {
   public SharedCall(CommandArguments command, int bytes, boolean writes, long start) {
     this.command = command;
     this.bytes = bytes;
+    windowBytes = bytes;
     this.writes = writes;
     this.start = start;
   }
@@ -110,6 +112,11 @@ public final class SharedCall {
   /** Sets the size above which the reply {@link #wasLarge() is large}. */
   public void largeAbove(int replyBytes) {
     largeBytes = replyBytes;
+  }
+
+  /** Limits how many such calls are in flight, because the server holds all their replies. */
+  public void oneOfAtMost(int calls) {
+    windowBytes = Math.max(bytes, CallQueue.WINDOW_BYTES / calls);
   }
 
   /**

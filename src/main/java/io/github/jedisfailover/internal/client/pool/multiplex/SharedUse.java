@@ -8,7 +8,7 @@ public enum SharedUse {
   /** Short reads, and short writes that do not wait for replicas. */
   GENERAL(""),
 
-  /** Writes that wait for replicas. Their {@code WAIT} would block other calls. */
+  /** Short writes that wait for replicas. Their {@code WAIT} would block other calls. */
   REPLICATED(" of replicated writes"),
 
   /**
@@ -16,6 +16,9 @@ public enum SharedUse {
    * other commands there would time out instead of getting {@code BUSY}.
    */
   SCRIPTS(" of scripts"),
+
+  /** Scripts that wait for replicas. */
+  REPLICATED_SCRIPTS(" of replicated scripts"),
 
   /**
    * Reads whose cost depends on the size of a collection. They must not run twice, whereas a quick
@@ -27,6 +30,11 @@ public enum SharedUse {
 
   SharedUse(String suffix) {
     this.suffix = suffix;
+  }
+
+  /** Returns whether each batch ends with {@code WAIT}. */
+  public boolean waitsForReplicas() {
+    return this == REPLICATED || this == REPLICATED_SCRIPTS;
   }
 
   /** Returns the connection's name in the dump. */
