@@ -65,12 +65,12 @@ public final class ConnectionFields {
   /** A server that rejects a request sends its reason before it closes the connection. */
   private static JedisConnectionException withServerError(
       Connection connection, JedisConnectionException failure) {
-    RedisInputStream input = (RedisInputStream) Objects.requireNonNull(INPUT).get(connection);
+    Object input = Objects.requireNonNull(INPUT).get(connection);
     if (input == null || connection.isBroken()) {
       return failure;
     }
     try {
-      String error = Protocol.readErrorLineIfPossible(input);
+      String error = Protocol.readErrorLineIfPossible((RedisInputStream) input);
       return error == null || error.isEmpty()
           ? failure
           : new JedisConnectionException(error, failure.getCause());
