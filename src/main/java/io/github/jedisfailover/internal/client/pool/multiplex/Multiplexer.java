@@ -43,6 +43,11 @@ final class Multiplexer implements Transport {
   /** TCP sends this many bytes in one segment if nothing else is in flight. */
   private static final int SEGMENT_BYTES = 480;
 
+  /** At a longer round trip, a few callers leave the CPU idle, and gathering only delays them. */
+  private static final long DISTANT_NANOS = 500_000;
+
+  private static final int FEW_CALLS = 4;
+
   private static final int YIELDS_BEFORE_SLEEP = 15;
 
   /** The limit for consecutive batches that one caller writes, because it has its own deadline. */
@@ -127,7 +132,9 @@ final class Multiplexer implements Transport {
     if (since != 0) {
       return now - since > GATHER_NANOS && gatheringSince.compareAndSet(since, now | 1);
     }
-    if (lastBurstSize <= 1 && queue.oldestSent() == null || !yields.pay(now)) {
+    boolean alone = lastBurstSize <= 1 && queue.oldestSent() == null;
+    boolean boundByNetwork = lastBurstSize <= FEW_CALLS && quickestNanos > DISTANT_NANOS;
+    if (alone || boundByNetwork || !yields.pay(now)) {
       return true;
     }
     if (!queue.hasNext() || !gatheringSince.compareAndSet(0, now | 1)) {
