@@ -26,13 +26,17 @@ import redis.clients.jedis.Jedis;
  *   <li>{@code --variants lettuce,defaults,pool-200,preset}: see {@link SpringVariant}. Ratios are
  *       relative to the first. Pipelines, transactions and observations have other defaults.
  *   <li>{@code --threads 4,32,200}
- *   <li>{@code --rounds N} (default 8), {@code --turn MILLIS} (default 400)
+ *   <li>{@code --rounds N} (default 8), {@code --turn MILLIS} (default 400, or 1500 from 100
+ *       threads)
  *   <li>{@code --warm-up N}: rounds of each workload before the first row (default 2)
  * </ul>
  */
 public final class SpringSpeed {
   private static final String OBSERVED = "observed";
   private static final int WARM_UP_THREADS = 32;
+
+  /** With so many threads, Lettuce needs a longer turn to reach its throughput. */
+  private static final int SATURATING_THREADS = 100;
 
   private final Options options;
   private final List<NodeAddress> nodes;
@@ -111,7 +115,7 @@ public final class SpringSpeed {
         OBSERVED.equals(name)
             ? SpringWorkload.CACHE
             : SpringWorkload.valueOf(name.toUpperCase(Locale.ROOT));
-    int turnMillis = options.number("--turn", 400);
+    int turnMillis = options.number("--turn", threads < SATURATING_THREADS ? 400 : 1_500);
     Map<String, SpringVariant> variants = new LinkedHashMap<>();
     Map<String, IntConsumer> calls = new LinkedHashMap<>();
     try (Crowd crowd = new Crowd(threads, Thread::new, 1)) {
