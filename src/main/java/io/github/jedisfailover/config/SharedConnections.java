@@ -3,8 +3,8 @@ package io.github.jedisfailover.config;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Whether short commands of many callers are multiplexed over one connection per node, in addition
- * to the node's pool.
+ * Which commands of many callers are multiplexed over a few connections per node, in addition to
+ * the node's pool.
  */
 @NullMarked
 public enum SharedConnections {
