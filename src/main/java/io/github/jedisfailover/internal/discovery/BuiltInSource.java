@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.discovery;
 
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +40,14 @@ public interface BuiltInSource extends TopologySource {
    */
   default Set<String> streamReaders() {
     return Set.of();
+  }
+
+  /**
+   * The replicas that reads use only as their last choice. The result is current before a snapshot
+   * is passed to the sink, and each change is followed by a snapshot. Thread-safe, and does no I/O.
+   */
+  default Map<NodeAddress, AvoidReason> avoidedReplicas() {
+    return Map.of();
   }
 
   /** It does no I/O. */
