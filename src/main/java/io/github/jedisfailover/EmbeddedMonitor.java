@@ -159,7 +159,7 @@ public final class EmbeddedMonitor implements AutoCloseable {
               events.publish(
                   new FailoverEvent.TopologyChanged(
                       name, MonotonicClock.SYSTEM.wallNow(), before, after));
-              narrator.changed(after);
+              narrator.changed(after, runtime.avoidedReplicas(masterName));
             });
     runtime.subscribe(masterName, hub::offer);
     return hub;

@@ -10,7 +10,8 @@ import java.util.Objects;
  * @param address where it is
  * @param role what it is to the group
  * @param status {@code UP}: serves what its role asks for; {@code DEGRADED}: a replica that is
- *     reached but copies no master now; {@code DOWN}: not reached
+ *     reached but copies no master now, or that reads avoid because of a fault; {@code DOWN}: not
+ *     reached
  * @param detail why, and the figures of its pool; for people, the wording may change
  */
 public record NodeHealth(NodeAddress address, NodeRole role, HealthStatus status, String detail) {

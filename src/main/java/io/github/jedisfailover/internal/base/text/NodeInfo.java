@@ -34,8 +34,9 @@ public final class NodeInfo {
    * A replica as its master lists it.
    *
    * @param lagSeconds -1 if unknown
+   * @param offset the last one that it has acknowledged; -1 if unknown
    */
-  public record Replica(NodeAddress address, String state, long lagSeconds) {}
+  public record Replica(NodeAddress address, String state, long lagSeconds, long offset) {}
 
   private NodeInfo(String text, int[] index, int first, int end) {
     this.text = text;
@@ -274,6 +275,16 @@ public final class NodeInfo {
     return number("replica_announced").orElse(1) != 0;
   }
 
+  /** Returns the server's wall clock in microseconds, at the time of this reply. */
+  public OptionalLong clockMicros() {
+    return number("server_time_usec");
+  }
+
+  /** Returns how many commands have failed on a replication link or in the append-only file. */
+  public OptionalLong unexpectedErrors() {
+    return number("unexpected_error_replies");
+  }
+
   /** Returns the listed replicas that have a valid address. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();
@@ -322,7 +333,8 @@ public final class NodeInfo {
                 new Replica(
                     address,
                     parts.getOrDefault("state", ""),
-                    Parsed.number(parts.getOrDefault("lag", "")).orElse(-1)));
+                    Parsed.number(parts.getOrDefault("lag", "")).orElse(-1),
+                    Parsed.number(parts.getOrDefault("offset", "")).orElse(-1)));
   }
 
   /** Returns the number of keys in all databases, or empty if the reply lacks that section. */

@@ -4,6 +4,7 @@ import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.health.NodeHealth;
 import io.github.jedisfailover.health.VoterHealth;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
@@ -37,6 +38,7 @@ final class HealthRule {
   /**
    * What there is to judge.
    *
+   * @param avoided the replicas that reads use only as their last choice
    * @param shared words on the shared connections of each node
    * @param answersCalls whether calls reach the master although the monitor does not
    * @param inGrace whether an unavailable master may well be healthy: just after startup, a
@@ -52,6 +54,7 @@ final class HealthRule {
       Instant at,
       boolean closed,
       TopologySnapshot topology,
+      Map<NodeAddress, AvoidReason> avoided,
       Opinions opinions,
       List<PoolFigures> pools,
       Map<NodeAddress, String> shared,
@@ -108,6 +111,7 @@ final class HealthRule {
     seen.topology().master().ifPresent(master -> judgeAccess(master.address(), checked));
     judgeWhomItFollows();
     judgeReplicas(checked);
+    judgeAvoided();
     judgeSynchronization(checked.replication());
     judgeVoters();
     judgeOutlook();
@@ -191,6 +195,22 @@ final class HealthRule {
               + master
               + " rejects every write (NOREPLICAS), because fewer replicas are in sync than min-replicas-to-write requires. Start the replicas, or wait until they have synchronized.");
     }
+  }
+
+  private void judgeAvoided() {
+    for (NodeView replica : seen.topology().replicas()) {
+      avoided(replica)
+          .filter(reason -> reason.isFault() && !seen.closed())
+          .ifPresent(
+              reason ->
+                  degraded.add("Replica " + replica.address() + " " + reason.explanation() + "."));
+    }
+  }
+
+  /** A replica that serves no reads at all is reported for that. */
+  private Optional<AvoidReason> avoided(NodeView node) {
+    return Optional.ofNullable(seen.avoided().get(node.address()))
+        .filter(any -> node.role() == NodeRole.REPLICA && node.fitForReads());
   }
 
   /** After a failover, a replica serves reads before it replicates from the new master. */
@@ -347,7 +367,7 @@ final class HealthRule {
     HealthStatus status = HealthStatus.UP;
     if (!node.reachable()) {
       status = HealthStatus.DOWN;
-    } else if (!node.fitForReads()) {
+    } else if (!node.fitForReads() || avoided(node).filter(AvoidReason::isFault).isPresent()) {
       status = HealthStatus.DEGRADED;
     }
     String pool =
@@ -360,7 +380,10 @@ final class HealthRule {
         node.address(),
         node.role(),
         status,
-        stateOf(node) + "; " + pool + seen.shared().getOrDefault(node.address(), ""));
+        avoided(node).map(AvoidReason::cause).orElseGet(() -> stateOf(node))
+            + "; "
+            + pool
+            + seen.shared().getOrDefault(node.address(), ""));
   }
 
   private static String text(PoolFigures p) {

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
@@ -21,6 +22,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -121,7 +123,14 @@ public final class Observation implements AutoCloseable {
       Duration lostFor = lostAt == 0 ? Duration.ZERO : Duration.ofNanos(clock.nanos() - lostAt);
       events.publish(new FailoverEvent.MasterFound(client, clock.wallNow(), is.get(), lostFor));
     }
-    narrator.changed(after);
+    narrator.changed(after, avoided());
+  }
+
+  private Map<NodeAddress, AvoidReason> avoided() {
+    Parts now = parts;
+    return now != null && now.source() instanceof BuiltInSource ours
+        ? ours.avoidedReplicas()
+        : Map.of();
   }
 
   private boolean isDeferredLoss(NodeAddress master, TopologySnapshot after) {
@@ -198,6 +207,7 @@ public final class Observation implements AutoCloseable {
             clock.wallNow(),
             now.closed().getAsBoolean(),
             topology,
+            avoided(),
             opinions,
             figures.pools(),
             now.pools().describeShared(),

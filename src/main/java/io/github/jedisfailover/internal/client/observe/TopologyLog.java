@@ -3,10 +3,12 @@ package io.github.jedisfailover.internal.client.observe;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,6 +31,7 @@ public final class TopologyLog {
   private final MasterLogRule masters; // The lock guards this field and those below.
   private volatile TopologySnapshot latest = TopologySnapshot.UNKNOWN;
   private final ReplicaLogRule replicas = new ReplicaLogRule(new Replicas());
+  private final AvoidLogRule avoidance = new AvoidLogRule(new Avoidance());
   private boolean polling;
 
   /**
@@ -74,11 +77,12 @@ public final class TopologyLog {
   }
 
   /** Processes a new snapshot without I/O or blocking. */
-  public void changed(TopologySnapshot after) {
+  public void changed(TopologySnapshot after, Map<NodeAddress, AvoidReason> avoided) {
     update(
         millis -> {
           latest = after;
           masters.changed(after, millis);
+          avoidance.changed(after, avoided, millis);
           replicas.changed(after, millis);
         });
   }
@@ -106,7 +110,9 @@ public final class TopologyLog {
   }
 
   private boolean hasPendingReport() {
-    return masters.hasPendingReport() || replicas.hasPendingReport();
+    return masters.hasPendingReport()
+        || replicas.hasPendingReport()
+        || avoidance.hasPendingReport();
   }
 
   private void pollUntilReported() {
@@ -115,6 +121,7 @@ public final class TopologyLog {
       try {
         masters.reportDue(clock.millis());
         replicas.reportDue(clock.millis());
+        avoidance.reportDue(clock.millis());
         polling = hasPendingReport();
         if (!polling) {
           return;
@@ -201,6 +208,22 @@ public final class TopologyLog {
     }
   }
 
+  private final class Avoidance implements AvoidLogRule.Output {
+    @Override
+    public void avoided(NodeAddress replica, AvoidReason reason) {
+      if (reason.isFault()) {
+        log.warn("[{}] replica {} {}", owner, replica, reason.explanation());
+      } else {
+        log.info("[{}] replica {} {}", owner, replica, reason.explanation());
+      }
+    }
+
+    @Override
+    public void usedAgain(NodeAddress replica) {
+      log.info("[{}] replica {} serves its share of the reads again", owner, replica);
+    }
+  }
+
   private final class Replicas implements ReplicaLogRule.Output {
     @Override
     public void lost(NodeView replica) {
@@ -215,7 +238,9 @@ public final class TopologyLog {
 
     @Override
     public void added(NodeAddress replica) {
-      log.info("[{}] new replica {} serves reads", owner, replica);
+      if (!avoidance.isAvoided(replica)) {
+        log.info("[{}] new replica {} serves reads", owner, replica);
+      }
     }
 
     @Override

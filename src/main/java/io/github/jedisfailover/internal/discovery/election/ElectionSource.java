@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.discovery.Opinions;
@@ -22,6 +23,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -45,6 +47,7 @@ public final class ElectionSource implements SwitchoverSource {
   private volatile ElectionAction.Status status = ElectionAction.Status.STARTING;
   private volatile MasterProcess process = MasterProcess.ANY;
   private volatile String trouble = "";
+  private volatile Map<NodeAddress, AvoidReason> avoided = Map.of();
 
   /**
    * @param sentinelLogin for the Sentinels or voters that manage the group during a migration
@@ -89,6 +92,7 @@ public final class ElectionSource implements SwitchoverSource {
         && tell.action() instanceof CoreAction.PublishTopology topology) {
       process = topology.process();
       trouble = topology.trouble();
+      avoided = topology.avoided();
       lease.offer(topology.snapshot(), sink);
     } else if (action instanceof ElectionAction.Lease until) {
       lease.extend(until.untilMillis());
@@ -101,6 +105,11 @@ public final class ElectionSource implements SwitchoverSource {
   @Override
   public MasterProcess masterProcess() {
     return process;
+  }
+
+  @Override
+  public Map<NodeAddress, AvoidReason> avoidedReplicas() {
+    return avoided;
   }
 
   @Override

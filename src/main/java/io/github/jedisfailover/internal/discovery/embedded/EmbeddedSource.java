@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
@@ -20,6 +21,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -72,6 +74,11 @@ public final class EmbeddedSource implements SwitchoverSource {
   @Override
   public MasterProcess masterProcess() {
     return runtime.masterProcess(group.masterName());
+  }
+
+  @Override
+  public Map<NodeAddress, AvoidReason> avoidedReplicas() {
+    return runtime.avoidedReplicas(group.masterName());
   }
 
   @Override

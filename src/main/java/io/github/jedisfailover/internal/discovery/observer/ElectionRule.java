@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeView;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,6 +47,6 @@ final class ElectionRule {
             .filter(r -> !r.address().equals(promoted))
             .map(r -> new NodeView(r.address(), NodeRole.REPLICA, r.reachable(), false, false))
             .toList();
-    return new Belief(epoch, promoted, false, MasterProcess.ANY, others);
+    return new Belief(epoch, promoted, false, MasterProcess.ANY, others, Map.of());
   }
 }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.observer;
 
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.observer.ObserverRule.Belief;
 import io.github.jedisfailover.internal.discovery.observer.ObserverRule.Held;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -32,6 +34,7 @@ final class ObserverBelief {
   private long foreseenUntil = Long.MIN_VALUE;
   private TopologySnapshot offered = TopologySnapshot.UNKNOWN;
   private MasterProcess process = MasterProcess.ANY; // of the master that was offered
+  private volatile Map<NodeAddress, AvoidReason> avoided = Map.of(); // likewise
 
   ObserverBelief(int voters, MonotonicClock clock) {
     this.voters = voters;
@@ -132,6 +135,11 @@ final class ObserverBelief {
     return gate.call(() -> process);
   }
 
+  /** The replicas of the offered snapshot that reads use only as their last choice. */
+  Map<NodeAddress, AvoidReason> avoided() {
+    return avoided;
+  }
+
   long configEpoch() {
     return gate.call(() -> held().configEpoch());
   }
@@ -192,6 +200,7 @@ final class ObserverBelief {
     boolean same =
         nodes.equals(offered.nodes())
             && belief.process().equals(process)
+            && belief.avoided().equals(avoided)
             && epoch == last.configEpoch();
     if (same && last.sequence() > 0) {
       return Optional.empty();
@@ -200,6 +209,7 @@ final class ObserverBelief {
         Optional.of(
             new TopologySnapshot(new TopologySnapshot.Version(epoch, last.sequence() + 1), nodes));
     process = belief.process();
+    avoided = belief.avoided();
     offered = next.get(); // Nothing may fail once it counts as offered.
     return next;
   }

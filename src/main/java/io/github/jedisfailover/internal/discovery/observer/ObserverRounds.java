@@ -101,6 +101,11 @@ final class ObserverRounds {
         || word.answer().filter(a -> !holding.agreesWith(a)).isPresent()) {
       askAllAt(Pace.TROUBLED);
     }
+    if (word.answer()
+        .filter(a -> !ObserverRule.of(a).avoided().equals(holding.avoided()))
+        .isPresent()) {
+      askAllAt(Pace.URGENT); // Reads may return wrong data meanwhile.
+    }
     rest(true);
   }
 

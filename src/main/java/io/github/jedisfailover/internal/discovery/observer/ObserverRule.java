@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.observer;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -24,19 +25,22 @@ final class ObserverRule {
    * @param masterDown whether most of those who name it cannot reach it
    * @param process which one at the master's address may be used
    * @param replicas as most of those voters see them
+   * @param avoided the replicas that reads use only as their last choice
    */
   record Belief(
       long configEpoch,
       NodeAddress master,
       boolean masterDown,
       MasterProcess process,
-      List<NodeView> replicas) {
+      List<NodeView> replicas,
+      Map<NodeAddress, AvoidReason> avoided) {
     Belief {
       replicas = List.copyOf(replicas);
+      avoided = Map.copyOf(avoided);
     }
 
     Belief of(MasterProcess other) {
-      return new Belief(configEpoch, master, masterDown, other, replicas);
+      return new Belief(configEpoch, master, masterDown, other, replicas, avoided);
     }
 
     private boolean isNoOlderThan(Held held) {
@@ -214,7 +218,24 @@ final class ObserverRule {
     List<NodeView> replicas = new ArrayList<>();
     seen.forEach((address, words) -> replicas.add(view(address, words, master)));
     replicas.sort(Comparator.comparing(NodeView::address));
-    return new Belief(epoch, master, 2 * down > same.size(), process(same), replicas);
+    Map<NodeAddress, AvoidReason> avoided = new HashMap<>();
+    seen.forEach((address, words) -> verdict(words).ifPresent(why -> avoided.put(address, why)));
+    return new Belief(epoch, master, 2 * down > same.size(), process(same), replicas, avoided);
+  }
+
+  /**
+   * Most of the voters that reach a replica and have a verdict must agree. One is enough for a
+   * diverged replica, because a voter that has started later cannot know of it.
+   */
+  private static Optional<AvoidReason> verdict(List<VoterAnswer.Replica> words) {
+    List<String> verdicts =
+        words.stream()
+            .filter(r -> r.reachable() && !r.verdict().isEmpty())
+            .map(VoterAnswer.Replica::verdict)
+            .toList();
+    List<AvoidReason> reasons = verdicts.stream().flatMap(v -> AvoidReason.of(v).stream()).toList();
+    boolean agreed = 2 * reasons.size() > verdicts.size() || reasons.contains(AvoidReason.DIVERGED);
+    return agreed ? reasons.stream().min(Comparator.naturalOrder()) : Optional.empty();
   }
 
   /**

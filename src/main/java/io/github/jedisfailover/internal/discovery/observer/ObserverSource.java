@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
@@ -21,6 +22,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -134,6 +136,11 @@ public final class ObserverSource implements SwitchoverSource {
   @Override
   public MasterLease lease() {
     return lease;
+  }
+
+  @Override
+  public Map<NodeAddress, AvoidReason> avoidedReplicas() {
+    return pursuit.holding().avoided();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
@@ -37,6 +38,7 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.watch.AvoidRule;
 import io.github.jedisfailover.internal.monitor.core.watch.InfoRule;
 import io.github.jedisfailover.internal.monitor.core.watch.LinkRule;
 import io.github.jedisfailover.internal.monitor.core.watch.MemberRule;
@@ -50,6 +52,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -72,6 +75,7 @@ public final class SentinelCore implements MonitorCore {
   private final HandoverRule handovers;
   private final FailoverFlow flow;
   private final InfoRule infos;
+  private final AvoidRule avoidance;
   private final TiltRule tilt;
   private final TickRule ticks;
   private final LinkRule links;
@@ -202,6 +206,14 @@ public final class SentinelCore implements MonitorCore {
     }
   }
 
+  /** Tells an elected monitor which replicas the reads have avoided under its predecessors. */
+  public void inheritAvoided(String master, Map<NodeAddress, AvoidReason> avoided) {
+    Group g = s.groups.get(master);
+    if (g != null) {
+      AvoidRule.inherit(g, avoided);
+    }
+  }
+
   private SentinelCore(CoreState state, List<NodeAddress> voters) {
     s = state;
     suspicions = new SuspicionRule(s);
@@ -232,6 +244,7 @@ public final class SentinelCore implements MonitorCore {
     seeds = new SeedRule(s);
     ReplicaRule replicas = new ReplicaRule(s, hellos, aliases);
     infos = new InfoRule(s, flow, masters, replicas, aliases, seeds, attaching);
+    avoidance = new AvoidRule(s, aliases);
     moves = new MoveRule(s, infos);
     reported = new ReportedAddressRule(s);
     links = new LinkRule(s, infos, hellos);
@@ -349,6 +362,8 @@ public final class SentinelCore implements MonitorCore {
   private void take(Group g, CoreInput input) {
     if (input instanceof CoreInput.Seeds in) {
       seeds.update(g, in.seeds(), in.names());
+    } else if (input instanceof CoreInput.InfoRead in) {
+      avoidance.read(g, in);
     } else if (input instanceof CoreInput.UpstreamRead in) {
       reported.onReply(g, in);
     } else if (input instanceof CoreInput.PeerAnswered in) {

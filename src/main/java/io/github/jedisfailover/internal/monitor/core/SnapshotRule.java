@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
@@ -9,6 +10,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PresumedMoves;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.internal.monitor.core.watch.AvoidRule;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -16,6 +18,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** What clients in this JVM are told of a group, and when. */
 final class SnapshotRule {
@@ -44,9 +47,11 @@ final class SnapshotRule {
     TopologySnapshot snapshot = g.published.snapshot();
     TopologySnapshot.Version before = snapshot.version();
     MasterProcess process = usableProcess(s, g);
+    Map<NodeAddress, AvoidReason> avoided = AvoidRule.verdicts(s, g, nodes);
     boolean same =
         nodes.equals(snapshot.nodes())
             && process.equals(g.published.process())
+            && avoided.equals(g.published.avoided())
             && g.configEpoch() == before.configEpoch();
     if (asked && !same) { // before the first answer there is nothing but hearsay
       snapshot =
@@ -55,7 +60,7 @@ final class SnapshotRule {
     }
     String trouble = trouble(g, snapshot);
     if (asked && !(same && trouble.equals(g.published.trouble()))) {
-      g.published = new CoreAction.PublishTopology(g.name(), snapshot, process, trouble);
+      g.published = new CoreAction.PublishTopology(g.name(), snapshot, process, trouble, avoided);
       s.act(g.published);
     }
   }

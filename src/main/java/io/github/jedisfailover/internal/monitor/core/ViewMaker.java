@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.failover.ReadinessRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Copies the state into the read model behind the served commands. */
@@ -95,7 +97,10 @@ final class ViewMaker {
         !known || info.announced(),
         SnapshotRule.serves(g, r.address()),
         !ReplicaRule.whyLeftAlone(s, g, r).isEmpty(),
-        g.term().decision().detach().contains(r.address()));
+        g.term().decision().detach().contains(r.address()),
+        Optional.ofNullable(g.published.avoided().get(r.address()))
+            .map(AvoidReason::word)
+            .orElse("no"));
   }
 
   private CoreView.Peer peer(Group g, PeerNode p, PeerNode.Opinion o) {

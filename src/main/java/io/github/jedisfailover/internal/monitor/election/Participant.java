@@ -262,7 +262,7 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
-      leader.inherit(follower::masterSilence);
+      leader.inherit(follower::masterSilence, follower.avoided());
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;
@@ -322,7 +322,7 @@ public final class Participant {
     if (next.kind() != Kind.REFUSED) {
       follower.admit();
     }
-    if (next.kind() == Kind.WAIT) {
+    if (next.kind() == Kind.WAIT || next.kind() == Kind.STAND && awaitsHeartbeat(survey, order)) {
       orderAt = context.now() + FOUNDING_POLL_MILLIS;
       follower.surveyIn(FOUNDING_POLL_MILLIS);
       return; // The client waits too, because the other members may know another master.
@@ -348,6 +348,19 @@ public final class Participant {
     if (verdict.kind() != Kind.REFUSED && (candidate == null || attempts > 0)) {
       follower.show(survey);
     }
+  }
+
+  /**
+   * The command line takes the lead as soon as it has started. It awaits one heartbeat, because no
+   * later leader could learn otherwise that a replica has diverged.
+   */
+  private boolean awaitsHeartbeat(Survey survey, @Nullable Order order) {
+    firstSurveyAt = Math.min(firstSurveyAt, context.now());
+    return order != null
+        && !(order instanceof Order.Settle)
+        && !survey.isVacant()
+        && follower.heartbeat().isEmpty()
+        && context.now() - firstSurveyAt < Follower.PATIENCE_MILLIS;
   }
 
   /** A client that never leads awaits a heartbeat once, before it looks at the nodes' roles. */

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -17,6 +18,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -174,6 +176,11 @@ public final class MonitorRuntime implements AutoCloseable {
   /** Why the master cannot be used, or why the one before was replaced; for people. */
   public String trouble(String masterName) {
     return groups.trouble(masterName);
+  }
+
+  /** The replicas that reads use only as their last choice. */
+  public Map<NodeAddress, AvoidReason> avoidedReplicas(String masterName) {
+    return groups.avoidedReplicas(masterName);
   }
 
   /** Where this voter listens; {@code null} before it runs. */

@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -17,6 +20,7 @@ final class TopologyFeed {
   private TopologySnapshot last;
   private volatile MasterProcess process = MasterProcess.ANY;
   private volatile String trouble = "";
+  private volatile Map<NodeAddress, AvoidReason> avoided = Map.of();
 
   /** Returns what ends the subscription. */
   Runnable subscribe(Consumer<TopologySnapshot> sink) {
@@ -44,9 +48,19 @@ final class TopologyFeed {
     return trouble;
   }
 
-  void publish(TopologySnapshot snapshot, MasterProcess judged, String why) {
+  /** The replicas that reads use only as their last choice. */
+  Map<NodeAddress, AvoidReason> avoided() {
+    return avoided;
+  }
+
+  void publish(
+      TopologySnapshot snapshot,
+      MasterProcess judged,
+      String why,
+      Map<NodeAddress, AvoidReason> verdicts) {
     process = judged; // before anybody hears of the snapshot
     trouble = why;
+    avoided = verdicts;
     lock.lock();
     try {
       last = snapshot;

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -71,7 +72,7 @@ final class WatchedGroups implements AutoCloseable {
   void publish(CoreAction.PublishTopology action) {
     Group group = groups.get(action.masterName());
     if (group != null) {
-      group.feed().publish(action.snapshot(), action.process(), action.trouble());
+      group.feed().publish(action.snapshot(), action.process(), action.trouble(), action.avoided());
     }
   }
 
@@ -85,6 +86,11 @@ final class WatchedGroups implements AutoCloseable {
   String trouble(String masterName) {
     Group group = groups.get(masterName);
     return group == null ? "" : group.feed().trouble();
+  }
+
+  Map<NodeAddress, AvoidReason> avoidedReplicas(String masterName) {
+    Group group = groups.get(masterName);
+    return group == null ? Map.of() : group.feed().avoided();
   }
 
   /** Ends the searches; subscribers just hear nothing more. */

@@ -105,7 +105,8 @@ public final class PortView {
         observer || !hidden.contains(node.address()),
         node.fitForReads(),
         false,
-        false);
+        false,
+        "");
   }
 
   private CoreView.Peer peer(NodeAddress address) {

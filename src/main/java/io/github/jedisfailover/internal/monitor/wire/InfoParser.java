@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.wire;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import java.util.List;
 
 /** Reads a reply to INFO as Sentinel does. */
 public final class InfoParser {
@@ -18,10 +19,11 @@ public final class InfoParser {
   public static InfoReport report(NodeInfo info) {
     // As in Sentinel, what concerns a replica counts only after role:slave.
     NodeInfo replica = info.replica() ? info.after("role") : NodeInfo.NONE;
+    List<NodeInfo.Replica> listed = info.replicas().stream().limit(MAX_REPLICAS).toList();
     return new InfoReport(
         info.runId().length() < RUN_ID ? "" : info.runId().substring(0, RUN_ID),
         info.master(),
-        info.replicas().stream().map(NodeInfo.Replica::address).limit(MAX_REPLICAS).toList(),
+        listed.stream().map(NodeInfo.Replica::address).toList(),
         replica.masterAddress().orElse(null),
         replica.linkUp(),
         replica.syncing().orElse(false),
@@ -31,7 +33,11 @@ public final class InfoParser {
         replica.announced(),
         info.inFailover(),
         info.text(),
-        data(info));
+        data(info),
+        new InfoReport.Signs(
+            listed.stream().map(r -> "online".equals(r.state()) ? r.offset() : -1).toList(),
+            info.clockMicros().orElse(0) / 1_000,
+            info.unexpectedErrors().orElse(0)));
   }
 
   private static InfoReport.Data data(NodeInfo info) {

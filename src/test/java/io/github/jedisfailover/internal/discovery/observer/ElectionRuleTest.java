@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,8 @@ class ElectionRuleTest {
             List.of(
                 NodeView.replica(NEXT),
                 NodeView.replica(OTHER),
-                new NodeView(DETACHED, NodeRole.REPLICA, true, false, false)));
+                new NodeView(DETACHED, NodeRole.REPLICA, true, false, false)),
+            Map.of());
     assertThat(ElectionRule.linkedReplicas(before)).containsExactly(NEXT, OTHER);
     assertThat(ElectionRule.outcome(before, 6, NEXT).nodes(true))
         .containsExactly(

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.observer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.observer.ObserverRule.Held;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -10,6 +11,7 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ObserverRuleTest {
@@ -35,6 +37,23 @@ class ObserverRuleTest {
 
   private static Held held(long epoch, NodeAddress verified) {
     return new Held(epoch, Optional.ofNullable(verified));
+  }
+
+  private static AvoidReason verdict(String... words) {
+    List<VoterAnswer> answers =
+        Stream.of(words)
+            .map(word -> sees(new VoterAnswer.Replica(THIRD, true, true, NEW, word)))
+            .toList();
+    return ObserverRule.believe(answers, held(1, NEW), 3).orElseThrow().avoided().get(THIRD);
+  }
+
+  @Test
+  void aReplicaIsAvoidedIfMostVotersWithAVerdictAgreeOrOneHasSeenItDiverge() {
+    assertThat(verdict("stalled", "no", "no")).isNull();
+    assertThat(verdict("stalled", "wrong-clock", "no")).isEqualTo(AvoidReason.STALLED);
+    assertThat(verdict("wrong-clock", "", "")).isEqualTo(AvoidReason.WRONG_CLOCK);
+    assertThat(verdict("no", "diverged", "no")).isEqualTo(AvoidReason.DIVERGED);
+    assertThat(verdict("", "", "")).isNull();
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -76,6 +77,7 @@ class SuccessorCheckIT {
         MasterProcess.ANY,
         Arrays.stream(replicas)
             .map(r -> new NodeView(r.address(), NodeRole.REPLICA, true, true, false))
-            .toList());
+            .toList(),
+        Map.of());
   }
 }

@@ -75,7 +75,8 @@ class ProcessRuleTest {
             true,
             false,
             "",
-            data);
+            data,
+            InfoReport.Signs.NONE);
     give(new CoreInput.InfoRead(redis(node), info));
   }
 

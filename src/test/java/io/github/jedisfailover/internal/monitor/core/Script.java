@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Plays one core against a scripted world, on a clock of its own. */
@@ -84,6 +85,7 @@ public final class Script {
 
   public final Map<NodeAddress, Long> offsets = new HashMap<>();
   public final Map<NodeAddress, Integer> priorities = new HashMap<>();
+  public Function<NodeAddress, InfoReport.Signs> signs = node -> InfoReport.Signs.NONE;
 
   /** The seeds report role master until told otherwise. */
   public Script(boolean remembers, NodeAddress... seeds) {
@@ -248,7 +250,7 @@ public final class Script {
     info(target, 0);
   }
 
-  private void info(Target.Redis target, long number) {
+  public void info(Target.Redis target, long number) {
     NodeAddress a = aliases.getOrDefault(target.address(), target.address());
     boolean master = reportMaster.contains(a);
     give(
@@ -267,7 +269,8 @@ public final class Script {
                 true,
                 false,
                 "",
-                data.getOrDefault(a, USUAL)),
+                data.getOrDefault(a, USUAL),
+                signs.apply(a)),
             number));
   }
 

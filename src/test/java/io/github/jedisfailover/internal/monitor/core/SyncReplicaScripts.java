@@ -47,7 +47,8 @@ public final class SyncReplicaScripts {
             true,
             false,
             "",
-            data);
+            data,
+            InfoReport.Signs.NONE);
     return new CoreInput.Detached(Script.redis(node), info);
   }
 }

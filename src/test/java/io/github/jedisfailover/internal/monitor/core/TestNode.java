@@ -222,7 +222,8 @@ public final class TestNode {
             true,
             inFailover,
             "",
-            data);
+            data,
+            InfoReport.Signs.NONE);
     return new ReplicationStatus(address, info, upstream, obeys, takesWrites, record);
   }
 

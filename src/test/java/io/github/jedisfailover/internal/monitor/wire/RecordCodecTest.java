@@ -54,7 +54,7 @@ class RecordCodecTest {
   private static CoreView.Replica replica(String runId, boolean foreign, boolean ahead) {
     CoreView.Instance instance = new CoreView.Instance("", ADDRESS, runId, "", 0, 0, 0, 0, 0, 0, 0);
     return new CoreView.Replica(
-        instance, null, 0, false, null, 100, 0, true, false, foreign, ahead);
+        instance, null, 0, false, null, 100, 0, true, false, foreign, ahead, "no");
   }
 
   @ParameterizedTest

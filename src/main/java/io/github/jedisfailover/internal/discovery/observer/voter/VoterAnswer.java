@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.observer.voter;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -42,6 +43,14 @@ public record VoterAnswer(
    *
    * @param linkUp whether it has the data of {@code of}
    * @param of where it replicates from; {@code null} if unknown
+   * @param verdict the word of an {@link AvoidReason}, or another word if reads need not avoid it;
+   *     empty from a Sentinel or an earlier release
    */
-  public record Replica(NodeAddress address, boolean reachable, boolean linkUp, NodeAddress of) {}
+  public record Replica(
+      NodeAddress address, boolean reachable, boolean linkUp, NodeAddress of, String verdict) {
+    /** A replica without a verdict. */
+    public Replica(NodeAddress address, boolean reachable, boolean linkUp, NodeAddress of) {
+      this(address, reachable, linkUp, of, "");
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.observer.voter;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -144,7 +145,8 @@ final class VoterQuestions {
     boolean reachable = !fields.hasFlag("s_down") && !fields.hasFlag("disconnected");
     String serves = fields.get("serves-reads", null);
     if (serves != null) {
-      return new VoterAnswer.Replica(address, reachable, serves.equals("1"), current);
+      return new VoterAnswer.Replica(
+          address, reachable, serves.equals("1"), current, fields.get(AvoidReason.FIELD, ""));
     }
     boolean hadLink = !fields.get("master-link-down-time", "-1").startsWith("-");
     return new VoterAnswer.Replica(

@@ -1,12 +1,16 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Periods;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What the driver must do, in the order given. */
 public sealed interface CoreAction {
@@ -234,10 +238,25 @@ public sealed interface CoreAction {
    * @param process of the master, which clients may use
    * @param trouble why the master cannot be used or, if it can, why the one before was replaced;
    *     for people, to follow its address
+   * @param avoided the replicas that reads use only as their last choice
    */
   record PublishTopology(
-      String masterName, TopologySnapshot snapshot, MasterProcess process, String trouble)
-      implements Unconditional {}
+      String masterName,
+      TopologySnapshot snapshot,
+      MasterProcess process,
+      String trouble,
+      Map<NodeAddress, AvoidReason> avoided)
+      implements Unconditional {
+    public PublishTopology {
+      avoided = Collections.unmodifiableMap(new TreeMap<>(avoided));
+    }
+
+    /** A view in which reads avoid no replica. */
+    public PublishTopology(
+        String masterName, TopologySnapshot snapshot, MasterProcess process, String trouble) {
+      this(masterName, snapshot, process, trouble, Map.of());
+    }
+  }
 
   /** An event, with Sentinel's name and payload. */
   record Report(Level level, String name, String payload) implements Unconditional {}

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Periods;
@@ -129,6 +130,7 @@ public record CoreView(
    * @param serves whether clients in this JVM read from it
    * @param foreign whether it is left alone because its data may belong to another group
    * @param ahead whether it is detached because it has data that a restarted master lacks
+   * @param verdict the word of an {@link AvoidReason}, or {@code no}; empty at the Sentinel port
    */
   public record Replica(
       Instance instance,
@@ -141,7 +143,8 @@ public record CoreView(
       boolean announced,
       boolean serves,
       boolean foreign,
-      boolean ahead) {}
+      boolean ahead,
+      String verdict) {}
 
   /**
    * One other voter, as known for one master.

@@ -20,6 +20,7 @@ import java.util.List;
  * @param inFailover whether {@code master_failover_state} shows a {@code FAILOVER} in progress
  * @param raw the whole text
  * @param data what it says of the data
+ * @param signs what decides whether reads avoid a replica
  */
 public record InfoReport(
     String runId,
@@ -34,9 +35,24 @@ public record InfoReport(
     boolean announced,
     boolean inFailover,
     String raw,
-    Data data) {
+    Data data,
+    Signs signs) {
   public InfoReport {
     replicas = List.copyOf(replicas);
+  }
+
+  /**
+   * @param acknowledged the offset of each of {@code replicas}, or -1 if it is not online
+   * @param clockMillis the server's wall clock; 0 if unknown
+   * @param errorReplies {@code unexpected_error_replies}; 0 if unknown
+   */
+  public record Signs(List<Long> acknowledged, long clockMillis, long errorReplies) {
+    public static final Signs NONE = new Signs(List.of(), 0, 0);
+
+    /** Returns -1 if the offset of the replica at this index is unknown. */
+    public long acknowledgedBy(int index) {
+      return index < acknowledged.size() ? acknowledged.get(index) : -1;
+    }
   }
 
   /** Whether it pauses writes until its replicas have caught up, and then exits. */
@@ -66,7 +82,8 @@ public record InfoReport(
         announced,
         inFailover,
         raw,
-        data);
+        data,
+        signs);
   }
 
   /** Whether {@code CONFIG REWRITE} would add {@code loadmodule} lines to the server's file. */

@@ -4,6 +4,7 @@ import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
@@ -78,6 +79,9 @@ public final class Group {
 
   /** The replica that has reported each address while a named node is missing. */
   public final Map<NodeAddress, NodeAddress> reportedBy = new TreeMap<>();
+
+  /** The evidence about each node for reads. It outlasts a master switch and a reset. */
+  public final Map<NodeAddress, ReplicaSigns> signs = new TreeMap<>();
 
   public final ElectionState election = new ElectionState();
   public final ReplIdHistory lineage = new ReplIdHistory();

@@ -34,6 +34,7 @@ public final class WatchedNode {
   private NodeAddress callsMaster;
   private long infoAskedAt = NEVER;
   private long asked;
+  private long unansweredSince = NEVER;
   private long helloAt;
   private long helloAskedAt = NEVER;
   private boolean diskErrorStopsWrites;
@@ -80,6 +81,7 @@ public final class WatchedNode {
 
   /** It may be another process, with another configuration. */
   public void connected() {
+    unansweredSince = NEVER;
     helloAskedAt = NEVER;
     savePointsAskedAt = NEVER;
     process.tryCommands(NEVER);
@@ -153,8 +155,21 @@ public final class WatchedNode {
 
   CoreAction askInfo(long now) {
     infoAskedAt = now;
+    unansweredSince = unansweredSince == NEVER ? now : unansweredSince;
     asked++;
     return new CoreAction.AskInfo(target, asked);
+  }
+
+  /** Returns a time before which this request for INFO was not sent, or {@link Times#NEVER}. */
+  public long infoAnswered(long number) {
+    long since = number == 0 ? NEVER : unansweredSince;
+    unansweredSince = number == asked ? NEVER : unansweredSince;
+    return since;
+  }
+
+  /** Whether a request for INFO has no reply yet. */
+  public boolean awaitsInfo() {
+    return unansweredSince != NEVER;
   }
 
   /** A change of its role is followed by an INFO that nobody has to ask for. */

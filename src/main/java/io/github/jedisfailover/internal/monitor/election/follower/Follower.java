@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
@@ -18,8 +19,10 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -120,6 +123,11 @@ public final class Follower {
   /** For how many milliseconds this record's master has not answered the leaders. */
   public long masterSilence(ElectionRecord record) {
     return silence.millis(record, context.now());
+  }
+
+  /** The replicas that reads avoid, by their recorded addresses. */
+  public Map<NodeAddress, AvoidReason> avoided() {
+    return published.avoided();
   }
 
   /** The last committed record that this participant has seen. */
@@ -418,6 +426,7 @@ public final class Follower {
     topology
         .choose(published, known, managers, heartbeat().isPresent())
         .map(next -> topology.withBusyReplicas(next, published))
+        .map(next -> SurveyAvoidance.add(next, ended, avoided(), heardAt, context.now()))
         .ifPresent(this::publish);
     if (known == null && !managers.chooseMaster()) {
       noteUseWithoutLeader(
@@ -442,9 +451,11 @@ public final class Follower {
     TopologySnapshot before = routed.snapshot();
     List<NodeView> nodes = withRoutes(next.snapshot());
     long epoch = Math.max(before.version().configEpoch(), next.snapshot().version().configEpoch());
+    Map<NodeAddress, AvoidReason> avoided = avoidedRoutes(next.avoided());
     boolean same =
         epoch == before.version().configEpoch()
             && next.process().equals(routed.process())
+            && avoided.equals(routed.avoided())
             && Set.copyOf(nodes).equals(Set.copyOf(before.nodes()));
     lease.follow(next.snapshot().master().map(NodeView::address).orElse(null), next.process());
     if (same && next.trouble().equals(routed.trouble())) {
@@ -456,8 +467,21 @@ public final class Follower {
             : new TopologySnapshot(
                 new TopologySnapshot.Version(epoch, before.version().sequence() + 1), nodes);
     routed =
-        new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
+        new CoreAction.PublishTopology(
+            next.masterName(), snapshot, next.process(), next.trouble(), avoided);
     context.tell(routed);
+  }
+
+  /** A hidden replica serves the clients that have it in their {@code nodes}. */
+  private Map<NodeAddress, AvoidReason> avoidedRoutes(Map<NodeAddress, AvoidReason> verdicts) {
+    Map<NodeAddress, AvoidReason> avoided = new HashMap<>();
+    verdicts.forEach(
+        (node, reason) ->
+            routedWith
+                .route(node)
+                .filter(route -> reason.isFault() || !context.seedRoutes().contains(route))
+                .ifPresent(route -> avoided.put(route, reason)));
+    return avoided;
   }
 
   /** Each route appears once, and the master keeps its own. */

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -17,6 +18,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Promotion;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -107,7 +109,9 @@ public final class Leader implements LeaderLinks.Listener {
   }
 
   /** Must be called before the first {@link #advance()}. */
-  public void inherit(ToLongFunction<ElectionRecord> masterSilence) {
+  public void inherit(
+      ToLongFunction<ElectionRecord> masterSilence, Map<NodeAddress, AvoidReason> avoided) {
+    inbox.add(() -> core.inheritAvoided(name, avoided));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {
       inbox.add(() -> core.inheritMasterSilence(name, millis));

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -8,6 +9,7 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +79,7 @@ public record Heartbeat(
                 + " "
                 + n.syncing());
       }
+      topology.avoided().forEach((node, why) -> lines.add("avoid " + node + " " + why.word()));
     }
     lines.replaceAll(line -> line.replace('\n', ' '));
     return String.join("\n", lines);
@@ -119,7 +122,20 @@ public record Heartbeat(
             new TopologySnapshot.Version(record.group().configEpoch(), 0),
             lines.all("node").stream().map(Heartbeat::node).toList()),
         new MasterProcess(judged, runIds),
-        String.join(" ", lines.all("trouble")));
+        String.join(" ", lines.all("trouble")),
+        avoided(lines.all("avoid")));
+  }
+
+  private static Map<NodeAddress, AvoidReason> avoided(List<String> lines) {
+    Map<NodeAddress, AvoidReason> avoided = new HashMap<>();
+    for (String line : lines) {
+      String[] f = line.split(" ");
+      if (f.length < 2) {
+        throw new IllegalArgumentException("an avoided replica has no reason");
+      }
+      AvoidReason.of(f[1]).ifPresent(reason -> avoided.put(NodeAddress.parse(f[0]), reason));
+    }
+    return avoided;
   }
 
   private static NodeView node(String line) {

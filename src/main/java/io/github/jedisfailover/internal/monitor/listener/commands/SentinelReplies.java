@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
@@ -73,6 +74,9 @@ public final class SentinelReplies {
   static Reply replicaForObserver(CoreView.Replica replica) {
     Fields fields = fields(replica);
     fields.add("serves-reads", replica.serves() ? 1 : 0);
+    if (!replica.verdict().isEmpty()) {
+      fields.add(AvoidReason.FIELD, replica.verdict());
+    }
     return fields.reply();
   }
 

@@ -28,7 +28,8 @@ class BootRuleTest {
         true,
         false,
         "",
-        InfoReport.Data.UNKNOWN);
+        InfoReport.Data.UNKNOWN,
+        InfoReport.Signs.NONE);
   }
 
   private static InfoReport replicaOf(NodeAddress master) {
@@ -45,7 +46,8 @@ class BootRuleTest {
         true,
         false,
         "",
-        InfoReport.Data.UNKNOWN);
+        InfoReport.Data.UNKNOWN,
+        InfoReport.Signs.NONE);
   }
 
   @Test

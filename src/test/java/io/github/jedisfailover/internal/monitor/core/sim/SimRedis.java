@@ -306,6 +306,7 @@ final class SimRedis {
         true,
         false,
         "",
-        loading(now) ? new InfoReport.Data(data.id, 0, true) : data.info(startup(now)));
+        loading(now) ? new InfoReport.Data(data.id, 0, true) : data.info(startup(now)),
+        InfoReport.Signs.NONE);
   }
 }

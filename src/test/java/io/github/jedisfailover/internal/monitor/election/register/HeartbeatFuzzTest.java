@@ -4,6 +4,7 @@ import static io.github.jedisfailover.internal.monitor.election.register.RandomR
 import static io.github.jedisfailover.internal.monitor.election.register.RandomRecords.forEachSeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -53,6 +55,11 @@ class HeartbeatFuzzTest {
           new NodeView(
               node, role, random.nextBoolean(), random.nextBoolean(), random.nextBoolean()));
     }
+    Map<NodeAddress, AvoidReason> avoided = new HashMap<>();
+    for (NodeView node : nodes.subList(0, random.nextInt(nodes.size()))) {
+      avoided.put(
+          node.address(), AvoidReason.values()[random.nextInt(AvoidReason.values().length)]);
+    }
     List<MasterProcess> processes =
         List.of(
             MasterProcess.ANY,
@@ -62,7 +69,16 @@ class HeartbeatFuzzTest {
         record.group().name(),
         new TopologySnapshot(new TopologySnapshot.Version(record.group().configEpoch(), 0), nodes),
         processes.get(random.nextInt(processes.size())),
-        random.nextBoolean() ? "" : REMARKS.get(random.nextInt(REMARKS.size())));
+        random.nextBoolean() ? "" : REMARKS.get(random.nextInt(REMARKS.size())),
+        avoided);
+  }
+
+  @Test
+  void aReasonOfALaterReleaseIsSkipped() {
+    Heartbeat heartbeat = any(new Random(1));
+    assertThat(heartbeat.topology()).isNotNull();
+    assertThat(Heartbeat.parse(heartbeat.text() + "\navoid 10.0.0.9:6379 other"))
+        .contains(heartbeat);
   }
 
   @Test

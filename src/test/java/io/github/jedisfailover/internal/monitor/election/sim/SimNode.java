@@ -272,7 +272,8 @@ final class SimNode extends Host {
         true,
         false,
         shutdownAt > clock.now ? "shutdown_in_milliseconds:" + (shutdownAt - clock.now) : "",
-        isLoading() ? new InfoReport.Data(held.history(), 0, true) : held);
+        isLoading() ? new InfoReport.Data(held.history(), 0, true) : held,
+        InfoReport.Signs.NONE);
   }
 
   @Override

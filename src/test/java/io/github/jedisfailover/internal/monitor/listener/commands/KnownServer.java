@@ -52,7 +52,8 @@ final class KnownServer implements ServerContext {
             true,
             true,
             false,
-            true);
+            true,
+            "no");
     CoreView.Replica hidden =
         new CoreView.Replica(
             instance("127.0.0.1:7002", 7002, "slave", -1),
@@ -65,7 +66,8 @@ final class KnownServer implements ServerContext {
             false,
             false,
             false,
-            false);
+            false,
+            "no");
     CoreView.Peer peer =
         new CoreView.Peer(
             instance(ID, 26380, "sentinel", peerDown ? 5 : -1), 3, null, 0, 1, null, 0, true);

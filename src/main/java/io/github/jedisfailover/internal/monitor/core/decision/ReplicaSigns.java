@@ -1,0 +1,161 @@
+package io.github.jedisfailover.internal.monitor.core.decision;
+
+import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table that decides whether reads avoid a replica, and the evidence for one node. Without
+ * evidence for or against a verdict, the verdict stays. Not thread-safe.
+ *
+ * <pre>
+ *              Begins                                   Ends
+ * DIVERGED     unexpected_error_replies grows           the counter is 0
+ * STALLED      behind, and no progress for 5 s          the offset moves, or is the master's
+ * WRONG_CLOCK  certainly over 5 s from the master's     certainly within 5 s
+ * HIDDEN       replica-announced no                     replica-announced yes
+ * </pre>
+ */
+@NullMarked
+public final class ReplicaSigns {
+  private static final long STALL_MILLIS = 5_000;
+  private static final long SKEW_MILLIS = 5_000;
+
+  /**
+   * The most that the time between two replies of the master counts. A longer gap shows a stall of
+   * the master or the monitor, after which the acknowledgements may only be unread.
+   */
+  private static final long GAP_MILLIS = 1_250;
+
+  /** A clock that has changed by more than this between two replies was set. */
+  private static final long STEP_MILLIS = 1_000;
+
+  private final Set<AvoidReason> reasons = EnumSet.noneOf(AvoidReason.class);
+  private @Nullable Errors errors;
+  private @Nullable Progress progress;
+  private @Nullable Clock clock;
+  private long clockSetAt = Long.MIN_VALUE;
+
+  /** The counter of a process that was a replica, and did not load its files. */
+  private record Errors(String runId, long count) {}
+
+  /**
+   * @param listed whether the master has reported the offset, or else the replica itself
+   * @param waitedMillis how long the offset has been unchanged while it was behind
+   */
+  private record Progress(
+      boolean listed, long offset, boolean behind, long at, long waitedMillis) {}
+
+  /** The server's clock minus the monitor's lies between {@code least} and {@code most}. */
+  private record Clock(long least, long most, long at) {
+    long leastDistance(Clock other) {
+      return Math.max(least - other.most, other.least - most);
+    }
+
+    long mostDistance(Clock other) {
+      return Math.max(most - other.least, other.most - least);
+    }
+  }
+
+  public Optional<AvoidReason> verdict() {
+    return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons.iterator().next());
+  }
+
+  /** Continues with a verdict that another monitor has reached. */
+  public void inherit(AvoidReason reason) {
+    reasons.add(reason);
+  }
+
+  /** Takes the node's own reply, whatever its role is. */
+  public void read(InfoReport info) {
+    long count = info.signs().errorReplies();
+    boolean replicates = !info.master() && !info.data().loading();
+    Errors before = errors;
+    errors = replicates ? new Errors(info.runId(), count) : null;
+    if (count == 0) {
+      reasons.remove(AvoidReason.DIVERGED);
+    } else if (!info.master()
+        && before != null
+        && before.runId().equals(info.runId())
+        && before.count() != count) { // A lower count has grown after CONFIG RESETSTAT.
+      reasons.add(AvoidReason.DIVERGED);
+    }
+    if (info.master()) {
+      reasons.remove(AvoidReason.STALLED);
+      progress = null;
+    } else {
+      set(AvoidReason.HIDDEN, !info.announced());
+    }
+  }
+
+  /** Takes the time in a reply that the node has made between these two times of the monitor. */
+  public void readClock(InfoReport info, long askedAt, long now) {
+    long time = info.signs().clockMillis();
+    if (time > 0) {
+      Clock next = new Clock(time - now, time - askedAt, now);
+      if (clock != null && next.leastDistance(clock) > STEP_MILLIS) {
+        clockSetAt = now;
+      }
+      clock = next;
+    }
+  }
+
+  /**
+   * Compares only readings that are newer than the last step of either clock. All clocks seem to
+   * step together if the monitor's host was suspended.
+   */
+  public void compareClock(ReplicaSigns master) {
+    Clock own = clock;
+    Clock other = master.clock;
+    if (own == null || other == null || own.at() < master.clockSetAt || other.at() < clockSetAt) {
+      return;
+    }
+    if (own.leastDistance(other) > SKEW_MILLIS) {
+      reasons.add(AvoidReason.WRONG_CLOCK);
+    } else if (own.mostDistance(other) <= SKEW_MILLIS) {
+      reasons.remove(AvoidReason.WRONG_CLOCK);
+    }
+  }
+
+  /**
+   * Takes the offset of a linked replica after a reply of the master.
+   *
+   * @param listed whether the master has reported the offset. The replica's own may be higher, so a
+   *     change of the source is no progress
+   */
+  public void readOffset(boolean listed, long offset, long masterOffset, long now) {
+    Progress before = progress;
+    boolean behind = offset < masterOffset;
+    long waited = 0;
+    boolean comparable = before != null && before.listed() == listed;
+    if (!behind || before != null && comparable && before.offset() != offset) {
+      reasons.remove(AvoidReason.STALLED);
+    } else if (before != null && comparable && before.behind()) {
+      waited = before.waitedMillis() + Math.min(now - before.at(), GAP_MILLIS);
+    }
+    if (waited >= STALL_MILLIS) {
+      reasons.add(AvoidReason.STALLED);
+    }
+    progress = new Progress(listed, offset, behind, now, waited);
+  }
+
+  /** Restarts the wait for progress, which cannot be expected without a link to the master. */
+  public void awaitLink() {
+    Progress before = progress;
+    if (before != null) {
+      progress = new Progress(before.listed(), before.offset(), false, before.at(), 0);
+    }
+  }
+
+  private void set(AvoidReason reason, boolean applies) {
+    if (applies) {
+      reasons.add(reason);
+    } else {
+      reasons.remove(reason);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.github.jedisfailover.internal.monitor.core.watch;
+
+import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Passes the {@code INFO} replies to each node's {@link ReplicaSigns}. The verdicts concern only
+ * reads, and no failover depends on them.
+ */
+@NullMarked
+public final class AvoidRule {
+  private static final long FRESH_MILLIS = 2 * Times.INFO_PERIOD_IN_TROUBLE;
+
+  private final CoreState s;
+  private final AddressAliasRule aliases;
+
+  public AvoidRule(CoreState state, AddressAliasRule aliases) {
+    this.s = state;
+    this.aliases = aliases;
+  }
+
+  /** Returns the verdicts about the replicas among these nodes. */
+  public static Map<NodeAddress, AvoidReason> verdicts(CoreState s, Group g, List<NodeView> nodes) {
+    Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
+    for (NodeView node : nodes) {
+      ReplicaSigns signs = g.signs.get(node.address());
+      AvoidReason reason = signs == null ? null : signs.verdict().orElse(null);
+      // A leader's verdicts reach clients with other seeds, so each of them makes this exception.
+      boolean wanted =
+          reason == AvoidReason.HIDDEN && !s.elected && g.seeds.contains(node.address());
+      if (reason != null && node.role() == NodeRole.REPLICA && !wanted) {
+        verdicts.put(node.address(), reason);
+      }
+    }
+    return verdicts;
+  }
+
+  /** Continues with the verdicts of the previous leader. */
+  public static void inherit(Group g, Map<NodeAddress, AvoidReason> verdicts) {
+    verdicts.forEach((node, reason) -> signs(g, node).inherit(reason));
+  }
+
+  private static ReplicaSigns signs(Group g, NodeAddress node) {
+    return g.signs.computeIfAbsent(node, any -> new ReplicaSigns());
+  }
+
+  /** Called after {@link InfoRule} has read the reply. */
+  public void read(Group g, CoreInput.InfoRead reply) {
+    WatchedNode n = g.node(reply.target().address());
+    if (n == null) {
+      return;
+    }
+    ReplicaSigns signs = signs(g, n.address());
+    signs.read(reply.info());
+    long askedAt = n.infoAnswered(reply.number());
+    if (askedAt != Times.NEVER) {
+      signs.readClock(reply.info(), askedAt, s.now);
+    }
+    if (n != g.master()) {
+      signs.compareClock(signs(g, g.master().address()));
+      return;
+    }
+    g.signs.keySet().removeIf(address -> g.node(address) == null);
+    Map<NodeAddress, Long> listed = acknowledged(g, reply.info());
+    for (WatchedNode r : g.replicas.values()) {
+      signs(g, r.address()).compareClock(signs);
+      readProgress(g, r, listed, reply.info().offset());
+    }
+  }
+
+  /** A replica that has reconnected can be listed twice, until its former link times out. */
+  private Map<NodeAddress, Long> acknowledged(Group g, InfoReport master) {
+    Map<NodeAddress, Long> offsets = new HashMap<>();
+    for (int i = 0; i < master.replicas().size(); i++) {
+      NodeAddress listed = aliases.resolveLoopback(g, g.master(), master.replicas().get(i));
+      offsets.merge(g.known(s.names, listed), master.signs().acknowledgedBy(i), Math::max);
+    }
+    return offsets;
+  }
+
+  /**
+   * The master may list a replica under an address that NAT has translated, or may have closed the
+   * link unnoticed. Such a replica is queried for its offset while it is behind.
+   */
+  private void readProgress(
+      Group g, WatchedNode r, Map<NodeAddress, Long> listed, long masterOffset) {
+    ReplicaSigns signs = signs(g, r.address());
+    Long offset = listed.get(r.address());
+    boolean linked = g.isMasterInUse() && r.member() && r.follows(g.master().address());
+    if (!linked || offset != null && offset < 0) {
+      signs.awaitLink();
+    } else if (offset != null) {
+      signs.readOffset(true, offset, masterOffset, s.now);
+    } else if (r.link.up() && !r.awaitsInfo()) {
+      if (s.now - r.infoAt() <= FRESH_MILLIS) {
+        signs.readOffset(false, r.info().offset(), masterOffset, s.now);
+      }
+      if (r.info().offset() < masterOffset) {
+        s.askInfoSoon(r);
+      }
+    }
+  }
+}

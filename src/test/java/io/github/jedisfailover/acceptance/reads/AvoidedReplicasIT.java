@@ -1,0 +1,173 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.awaitReplicas;
+import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.share;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.internal.program.cli.Printed;
+import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Reads avoid a replica that is stalled, has diverged, has a wrong clock, or is hidden. */
+class AvoidedReplicasIT {
+  private static final String STALLED = "has acknowledged nothing";
+  private static final String DIVERGED = "has rejected a replicated command";
+
+  private final AvoidanceStage stage = new AvoidanceStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODES", "VOTERS"})
+  void aReplicaThatIsCutOffFromItsMasterIsAvoidedUntilItAdvances(ElectionMode mode) {
+    assumeTrue(Partition.missing().isEmpty(), Partition.missing());
+    RedisGroup group = stage.group();
+    RedisNode master = group.master();
+    NodeAddress cut = group.nodes().get(2).address();
+    master.command("SET", "token", "valid");
+    group.awaitReplicated();
+    stage.start(mode, group, 2);
+    try (Partition partition = Partition.open()) {
+      partition.between(master.address().host(), cut.host());
+      master.command("DEL", "token");
+      stage.awaitFault(cut, STALLED, "Check the network");
+      for (RedisFailoverClient client : stage.clients) {
+        assertThat(Stream.generate(() -> client.exists("token")).limit(6)).containsOnly(false);
+      }
+    }
+    master.command("CLIENT", "KILL", "TYPE", "replica"); // TCP would retransmit only much later.
+    stage.awaitUse(cut);
+    assertThat(stage.returns()).hasSize(2);
+  }
+
+  /** The master lists it under an address that leads nowhere, as behind NAT or a sidecar. */
+  @Test
+  void aPausedReplicaIsAvoidedAlthoughItsMasterListsAnotherAddress() {
+    RedisGroup group = stage.group("--replica-announce-ip", "127.0.83.9");
+    RedisNode paused = group.nodes().get(2);
+    RedisNode master = group.master();
+    RedisFailoverClient client = stage.electing("leader", Map.of(), group.addresses());
+    awaitReplicas(client, 2);
+    paused.command("CLIENT", "PAUSE", "600000", "WRITE");
+    master.command("SET", "token", "valid");
+    stage.awaitFault(paused.address(), STALLED, "CLIENT PAUSE");
+    paused.command("CLIENT", "UNPAUSE");
+    await().until(() -> share(client, paused.address()) > 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODES", "VOTERS"})
+  void aReplicaThatRejectsAReplicatedCommandIsAvoidedUntilItsCounterIsZero(ElectionMode mode) {
+    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
+    RedisNode diverged = group.nodes().get(2);
+    stage.start(mode, group, 2);
+    RedisFailoverClient writer = stage.clients.get(0);
+    writer.set("page", "old");
+    writer.flushDB();
+    stage.awaitFault(diverged.address(), DIVERGED, "full synchronization", "plain restart");
+    for (RedisFailoverClient client : stage.clients) {
+      assertThat(Stream.generate(() -> client.exists("page")).limit(6)).containsOnly(false);
+    }
+    diverged.kill();
+    diverged.empty();
+    diverged.replicaOf(group.nodes().get(0));
+    stage.awaitUse(diverged.address());
+  }
+
+  @Test
+  void laterLeadersKeepTheVerdictAlsoAfterTheCommandLineHasLed() {
+    RedisGroup group = stage.group("--databases", "2");
+    NodeAddress diverged = group.nodes().get(2).address();
+    RedisFailoverClient first = stage.electing("first", Map.of(), group.addresses());
+    awaitReplicas(first, 2);
+    group.master().command("EVAL", "redis.call('SELECT', 5) redis.call('SET', 'k', 'v')", "0");
+    stage.awaitFault(diverged, DIVERGED);
+    RedisFailoverClient second = stage.electing("second", Map.of(), group.addresses());
+    stage.awaitFault(diverged, DIVERGED);
+    stage.clients.remove(first);
+    first.close();
+    await().until(() -> ElectionStage.leads(second));
+
+    RedisNode next = group.nodes().get(1);
+    Printed switched = Printed.here("switchover", "--nodes", "" + next, "--to", "" + next);
+    assertThat(switched.status()).as(switched.err()).isZero();
+    await().until(() -> ElectionStage.leads(second));
+    RedisFailoverClient third = stage.electing("third", Map.of(), group.addresses());
+    awaitReplicas(third, 2);
+
+    stage.awaitFault(diverged, DIVERGED);
+    assertThat(stage.returns()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODES", "VOTERS"})
+  void replicasWithAWrongClockAreAvoidedFromTheFirstRead(ElectionMode mode) throws Exception {
+    RedisGroup group = stage.group();
+    try (SkewedReplica ahead = new SkewedReplica(stage.servers, group.master(), 45);
+        SkewedReplica behind = new SkewedReplica(stage.servers, group.master(), -8);
+        SkewedReplica close = new SkewedReplica(stage.servers, group.master(), 3)) {
+      List.of(ahead, behind, close).forEach(SkewedReplica::awaitLink);
+      stage.start(mode, group, 5);
+      for (RedisFailoverClient client : stage.clients) {
+        assertThat(share(client, ahead.address)).isZero();
+        assertThat(share(client, behind.address)).isZero();
+        assertThat(share(client, close.address)).isPositive();
+      }
+      stage.awaitFault(ahead.address, "clock", "NTP");
+      stage.awaitFault(behind.address, "clock", "NTP");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NODES", "VOTERS"})
+  void aHiddenReplicaIsAvoidedUnlessItIsInNodesAndOneWithPriorityZeroIsNot(ElectionMode mode) {
+    RedisGroup group = stage.group("--replica-announced", "no");
+    RedisNode hidden = stage.server(4, "--replica-announced", "no", "--replica-priority", "0");
+    RedisNode standby = stage.server(5, "--replica-priority", "0");
+    for (RedisNode extra : List.of(hidden, standby)) {
+      extra.replicaOf(group.master());
+      await().until(() -> extra.isInSyncWith(group.master().address()));
+    }
+    stage.start(mode, group, 2);
+    RedisFailoverClient own = stage.clients.get(0);
+    awaitReplicas(own, 4);
+
+    stage.awaitUse(standby.address());
+    assertThat(share(own, group.nodes().get(2).address())).isPositive();
+    stage.clients.forEach(client -> assertThat(share(client, hidden.address())).isZero());
+    assertThat(stage.avoidances()).isNotEmpty().allMatch(line -> line.contains(hidden + " has"));
+  }
+
+  @Test
+  void eachElectingClientJudgesAHiddenReplicaByItsOwnNodes() {
+    RedisGroup group = stage.group();
+    RedisNode hidden = stage.server(4, "--replica-announced", "no");
+    hidden.replicaOf(group.master());
+    RedisFailoverClient leader = stage.electing("leader", Map.of(), group.addresses());
+    NodeAddress[] all =
+        Stream.concat(Stream.of(group.addresses()), Stream.of(hidden.address()))
+            .toArray(NodeAddress[]::new);
+    RedisFailoverClient reports = stage.electing("reports", Map.of("mayLead", false), all);
+    stage.clients.forEach(client -> awaitReplicas(client, 3));
+
+    assertThat(share(leader, hidden.address())).isZero();
+    assertThat(share(reports, hidden.address())).isPositive();
+  }
+}
