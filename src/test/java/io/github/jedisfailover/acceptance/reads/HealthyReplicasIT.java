@@ -19,15 +19,18 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.params.SetParams;
 
 /**
  * Reads avoid no healthy replica. Each test ends with a real stall, which shows that it would have
  * noticed an avoided one.
  */
+@Tag("alone")
 class HealthyReplicasIT {
   /** It is longer than the 5 s of a stall, together with the delay of the verdict. */
   private static final Duration WATCH = Duration.ofSeconds(7);
@@ -100,7 +103,10 @@ class HealthyReplicasIT {
   private static void write(RedisFailoverClient client) {
     try (AbstractPipeline pipeline = client.pipelined()) {
       for (int i = 0; i < 100; i++) {
-        pipeline.psetex("key:" + ThreadLocalRandom.current().nextInt(1_000), 200, VALUE);
+        pipeline.set(
+            "key:" + ThreadLocalRandom.current().nextInt(1_000),
+            VALUE,
+            SetParams.setParams().px(200));
         pipeline.del("key:" + ThreadLocalRandom.current().nextInt(1_000));
       }
     }
