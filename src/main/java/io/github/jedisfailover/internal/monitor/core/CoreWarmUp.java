@@ -160,7 +160,8 @@ public final class CoreWarmUp {
         true,
         false,
         "",
-        data);
+        data,
+        InfoReport.Signs.NONE);
   }
 
   private void executeBetweenMonitors(NodeAddress voter, CoreAction action) {

@@ -120,8 +120,8 @@ class CommandTableTest {
   @Test
   void tellsObserversWhichReplicasServe() {
     assertThat(toObserver("sentinel replicas mymaster"))
-        .startsWith("*1|*44|")
-        .endsWith("|$12|serves-reads|$1|1|");
+        .startsWith("*1|*46|")
+        .endsWith("|$12|serves-reads|$1|1|$11|avoid-reads|$2|no|");
   }
 
   @Test
