@@ -47,6 +47,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
@@ -285,7 +286,12 @@ public final class ClientRuntime implements AutoCloseable {
   /** Under the hub's lock: no I/O, no waiting, no thread started, nothing of the application's. */
   private void changed(TopologySnapshot before, TopologySnapshot after) {
     after.master().ifPresent(master -> following.use(master.address()));
-    probes.apply(after); // first: what follows may write to a new master
+    Set<NodeAddress> avoided =
+        source instanceof BuiltInSource ours
+            ? Set.copyOf(ours.avoidedReplicas().keySet())
+            : Set.of();
+    routes.avoid(avoided);
+    probes.apply(after, avoided); // first: what follows may write to a new master
     pools.use(source.masterProcess());
     if (!addressOf(before).equals(addressOf(after))) {
       observation.calls().masterChanges(routes.master());

@@ -12,6 +12,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,6 +50,7 @@ public final class Probes implements AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<NodeAddress, ProbeLink> links = new HashMap<>();
   private Set<NodeAddress> nodes = Set.of();
+  private volatile Set<NodeAddress> avoided = Set.of();
   private volatile Demand demand;
   private volatile MasterReplies masterReplies = (node, askedNanos, progress) -> {};
 
@@ -108,7 +110,8 @@ public final class Probes implements AutoCloseable {
   }
 
   /** Under the hub's lock, before calls can reach the new master: no I/O, no waiting. */
-  public void apply(TopologySnapshot snapshot) {
+  public void apply(TopologySnapshot snapshot, Set<NodeAddress> avoidedReplicas) {
+    avoided = avoidedReplicas;
     NodeAddress master = snapshot.master().map(NodeView::address).orElse(null);
     Proofs.Reign reign = new Proofs.Reign(snapshot.version().configEpoch(), master);
     proofs.updateAndGet(known -> known.under(reign));
@@ -117,7 +120,8 @@ public final class Probes implements AutoCloseable {
             .filter(n -> n.role() == NodeRole.MASTER || n.reachable())
             .map(NodeView::address)
             .collect(Collectors.toUnmodifiableSet());
-    latencies.updateAndGet(known -> known.of(reachable));
+    List<NodeAddress> ranked = reachable.stream().filter(n -> !avoided.contains(n)).toList();
+    latencies.updateAndGet(known -> known.of(ranked));
     lock.lock();
     try {
       nodes = reachable;
@@ -202,8 +206,12 @@ public final class Probes implements AutoCloseable {
         known -> known.orphaned(asked, node, askedNanos, progress, goneNanos, replicas));
   }
 
+  /**
+   * The order changes only with its fastest node, which must therefore be one that serves reads.
+   */
   void took(NodeAddress node, long nanos) {
-    latencies.updateAndGet(known -> known.with(node, nanos));
+    latencies.updateAndGet(
+        known -> avoided.contains(node) ? known.without(node) : known.with(node, nanos));
   }
 
   void silent(NodeAddress node) {

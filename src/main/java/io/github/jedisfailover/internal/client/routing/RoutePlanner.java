@@ -6,9 +6,12 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Orders the nodes of a snapshot by the read policy. */
@@ -17,8 +20,11 @@ public final class RoutePlanner {
 
   /** As the policy alone says; for {@code LOWEST_LATENCY} before anything was measured. */
   public static <N> RouteTable<N> plan(
-      TopologySnapshot snapshot, ReadFrom policy, Function<NodeView, N> node) {
-    return plan(snapshot, policy, near(policy), node);
+      TopologySnapshot snapshot,
+      Set<NodeAddress> avoided,
+      ReadFrom policy,
+      Function<NodeView, N> node) {
+    return plan(snapshot, avoided, policy, near(policy), node);
   }
 
   /** Nodes that the policy prefers come first. */
@@ -39,59 +45,67 @@ public final class RoutePlanner {
    * the source cannot reach still takes the writes (only a newer snapshot may name another), but
    * reads that may go elsewhere ask it last.
    *
+   * @param avoided the replicas that come after all other nodes that the source can reach
    * @param rank nodes with a lower one come first among those that would share the reads; asked by
    *     the first read
    * @param node what stands for a node in the table; {@code null} leaves the node out
    */
   public static <N> RouteTable<N> plan(
       TopologySnapshot snapshot,
+      Set<NodeAddress> avoided,
       ReadFrom policy,
       ToIntFunction<NodeAddress> rank,
       Function<NodeView, N> node) {
     NodeView masterView = snapshot.master().orElse(null);
     N master = masterView == null ? null : node.apply(masterView);
-    Turns turns =
-        turns(
-            policy.order(),
-            master == null ? List.of() : List.of(masterView),
-            snapshot.replicas().stream().filter(NodeView::fitForReads).toList(),
-            master != null && masterView.reachable());
-    return new RouteTable<>(
-        snapshot.version(),
-        master,
-        () ->
-            new RouteTable.Reads<>(
-                nodes(first(turns.sharing(), rank), node),
-                nodes(
-                    concat(others(turns.sharing(), rank), ranked(turns.afterwards(), rank)),
-                    node)));
+    List<NodeView> masters = master == null ? List.of() : List.of(masterView);
+    boolean masterFine = master != null && masterView.reachable();
+    Map<Boolean, List<NodeView>> byAvoidance =
+        snapshot.replicas().stream()
+            .filter(NodeView::fitForReads)
+            .collect(Collectors.partitioningBy(view -> avoided.contains(view.address())));
+    List<NodeView> last = policy.allowsReplica() ? byAvoidance.get(true) : List.of();
+    List<List<NodeView>> groups =
+        groups(policy.order(), masters, byAvoidance.get(false), last, masterFine);
+    return new RouteTable<>(snapshot.version(), master, () -> reads(groups, last, rank, node));
+  }
+
+  /** The nodes of the lowest rank in the first group that has any take turns. */
+  private static <N> RouteTable.Reads<N> reads(
+      List<List<NodeView>> groups,
+      List<NodeView> avoided,
+      ToIntFunction<NodeAddress> rank,
+      Function<NodeView, N> node) {
+    List<NodeView> sharing =
+        first(groups.stream().filter(g -> !g.isEmpty()).findFirst().orElse(List.of()), rank);
+    List<NodeView> afterwards =
+        groups.stream()
+            .flatMap(group -> ranked(group, rank).stream())
+            .filter(view -> !sharing.contains(view))
+            .toList();
+    return new RouteTable.Reads<>(
+        nodes(sharing, node), nodes(afterwards, node), nodes(avoided, node));
   }
 
   /**
-   * Who serves reads.
-   *
-   * @param sharing take turns
-   * @param afterwards are asked when none of those has answered
-   */
-  private record Turns(List<NodeView> sharing, List<NodeView> afterwards) {}
-
-  /**
-   * The rule of each policy.
+   * The rule of each policy: the groups of nodes that serve reads, in order of preference.
    *
    * @param masters one or none
    */
-  private static Turns turns(
-      ReadFrom.Order order, List<NodeView> masters, List<NodeView> replicas, boolean masterFine) {
+  private static List<List<NodeView>> groups(
+      ReadFrom.Order order,
+      List<NodeView> masters,
+      List<NodeView> replicas,
+      List<NodeView> avoided,
+      boolean masterFine) {
+    List<List<NodeView>> masterLast = List.of(replicas, avoided, masters);
     return switch (order) {
-      case MASTER -> new Turns(masters, List.of());
-      case REPLICA -> new Turns(replicas, List.of());
-      case MASTER_PREFERRED ->
-          masterFine ? new Turns(masters, replicas) : new Turns(replicas, masters);
-      case REPLICA_PREFERRED -> new Turns(replicas, masters);
+      case MASTER -> List.of(masters);
+      case REPLICA -> List.of(replicas, avoided);
+      case MASTER_PREFERRED -> masterFine ? List.of(masters, replicas, avoided) : masterLast;
+      case REPLICA_PREFERRED -> masterFine ? List.of(replicas, masters, avoided) : masterLast;
       case ANY, LOWEST_LATENCY ->
-          masterFine
-              ? new Turns(concat(masters, replicas), List.of())
-              : new Turns(replicas, masters);
+          masterFine ? List.of(concat(masters, replicas), avoided) : masterLast;
     };
   }
 
@@ -99,12 +113,6 @@ public final class RoutePlanner {
   private static List<NodeView> first(List<NodeView> views, ToIntFunction<NodeAddress> rank) {
     int lowest = views.stream().mapToInt(v -> rank.applyAsInt(v.address())).min().orElse(0);
     return views.stream().filter(v -> rank.applyAsInt(v.address()) == lowest).toList();
-  }
-
-  private static List<NodeView> others(List<NodeView> views, ToIntFunction<NodeAddress> rank) {
-    List<NodeView> others = new ArrayList<>(views);
-    others.removeAll(first(views, rank));
-    return ranked(others, rank);
   }
 
   private static List<NodeView> ranked(List<NodeView> views, ToIntFunction<NodeAddress> rank) {

@@ -23,8 +23,9 @@ public final class RouteTable<N> {
    *
    * @param inTurn share them
    * @param afterwards are asked when all of those failed
+   * @param avoided the replicas among them that are the last choice
    */
-  record Reads<N>(List<N> inTurn, List<N> afterwards) {}
+  record Reads<N>(List<N> inTurn, List<N> afterwards, List<N> avoided) {}
 
   /**
    * @param master the writable node, or {@code null}
@@ -39,7 +40,9 @@ public final class RouteTable<N> {
   /** The table before anything is known. */
   public static <N> RouteTable<N> empty() {
     return new RouteTable<>(
-        TopologySnapshot.UNKNOWN.version(), null, () -> new Reads<>(List.of(), List.of()));
+        TopologySnapshot.UNKNOWN.version(),
+        null,
+        () -> new Reads<>(List.of(), List.of(), List.of()));
   }
 
   private Reads<N> reads() {
@@ -92,8 +95,12 @@ public final class RouteTable<N> {
 
   /** Whether reads go to such a node first: it shares them, or stands in because nobody does. */
   public boolean isFirstChoice(Predicate<N> node) {
-    Reads<N> nodes = reads();
-    return (nodes.inTurn().isEmpty() ? nodes.afterwards() : nodes.inTurn()).stream().anyMatch(node);
+    return reads().inTurn().stream().anyMatch(node);
+  }
+
+  /** Returns the candidates for reads that serve one only if no other candidate can. */
+  public List<N> avoided() {
+    return reads().avoided();
   }
 
   /** Whether the order of reads depends on the turn. */

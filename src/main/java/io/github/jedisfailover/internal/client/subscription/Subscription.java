@@ -124,6 +124,9 @@ public final class Subscription extends Connection {
   private boolean isRouted(Lane node) {
     RouteTable<Lane> table = context.routes().table();
     CommandIntent intent = intent();
+    if (intent == CommandIntent.ANY_NODE && table.avoided().contains(node)) {
+      return table.isFirstChoice(node::equals); // It may be stalled, and then delivers nothing.
+    }
     for (int i = 0; i < table.candidates(intent); i++) {
       if (node.equals(table.candidate(intent, 0, i))) {
         return true;

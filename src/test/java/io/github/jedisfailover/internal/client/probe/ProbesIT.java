@@ -12,6 +12,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -37,7 +38,7 @@ class ProbesIT {
       RedisNode node = servers.start();
       NodeView master = new NodeView(node.address(), NodeRole.MASTER, true, true, false);
       TopologySnapshot.Version version = new TopologySnapshot.Version(1, 1);
-      probes.apply(new TopologySnapshot(version, List.of(master)));
+      probes.apply(new TopologySnapshot(version, List.of(master)), Set.of());
       assertThat(turns).hasValue(0);
       probes.demand(Duration.ofMillis(20));
       await().until(() -> probes.latencies().order(), List.of(node.address())::equals);

@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,8 @@ class RoutePlannerTest {
     "LOWEST_LATENCY, M 1 2, M12, 12M",
   })
   void ordersTheNodesForReads(ReadFrom policy, String nodes, String first, String second) {
-    RouteTable<String> table = RoutePlanner.plan(snapshot(nodes), policy, RoutePlannerTest::name);
+    RouteTable<String> table =
+        RoutePlanner.plan(snapshot(nodes), Set.of(), policy, RoutePlannerTest::name);
     String expectedSecond =
         policy == ReadFrom.MASTER_PREFERRED && first.startsWith("M") ? first : second;
     assertThat(order(table, 0)).isEqualTo(first);
@@ -60,9 +62,39 @@ class RoutePlannerTest {
   })
   void nearNodesComeFirst(String base, String nodes, String first, String second) {
     ReadFrom policy = ReadFrom.parse(base).near("odd", node -> node.port() % 2 == 1);
-    RouteTable<String> table = RoutePlanner.plan(snapshot(nodes), policy, RoutePlannerTest::name);
+    RouteTable<String> table =
+        RoutePlanner.plan(snapshot(nodes), Set.of(), policy, RoutePlannerTest::name);
     assertThat(order(table, 0)).isEqualTo(first);
     assertThat(order(table, 1)).isEqualTo(second);
+  }
+
+  /** Replicas 1 and 3 are avoided. They are also near, as the master is. */
+  @ParameterizedTest(name = "{0} of {1}: {2}, then {3}")
+  @CsvSource({
+    "MASTER, M 1 2, M, M",
+    "MASTER_PREFERRED, M 1 2, M21, M21",
+    "MASTER_PREFERRED, m 1 2, 21m, 21m",
+    "REPLICA, M 1 2 4, 241, 421",
+    "REPLICA, M 1 3, 13, 31",
+    "REPLICA, M 1- 2, 2, 2",
+    "REPLICA_PREFERRED, M 1 2, 2M1, 2M1",
+    "REPLICA_PREFERRED, M 1 3, M13, M13",
+    "REPLICA_PREFERRED, m 1 3, 13m, 31m",
+    "REPLICA_PREFERRED, 1, 1, 1",
+    "ANY, M 1 2, M21, M21",
+  })
+  void avoidedReplicasFollowAllReachableNodes(
+      String base, String nodes, String first, String second) {
+    ReadFrom policy = ReadFrom.parse(base);
+    RouteTable<String> table =
+        RoutePlanner.plan(
+            snapshot(nodes),
+            Set.of(new NodeAddress("h", 1), new NodeAddress("h", 3)),
+            policy.allowsReplica() ? policy.near("odd", node -> node.port() % 2 == 1) : policy,
+            RoutePlannerTest::name);
+    assertThat(order(table, 0)).isEqualTo(first);
+    assertThat(order(table, 1)).isEqualTo(second);
+    assertThat(String.join("", table.avoided())).isEqualTo(first.replaceAll("[^13]", ""));
   }
 
   @Test
@@ -71,7 +103,7 @@ class RoutePlannerTest {
     ReadFrom policy = ReadFrom.ANY.near("slow", asked::add);
     for (int i = 0; i < 2; i++) {
       RouteTable<String> table =
-          RoutePlanner.plan(snapshot("M 1 2"), policy, RoutePlannerTest::name);
+          RoutePlanner.plan(snapshot("M 1 2"), Set.of(), policy, RoutePlannerTest::name);
       assertThat(table.candidates(CommandIntent.MASTER_ONLY)).isOne();
       assertThat(table.candidate(CommandIntent.MASTER_ONLY, 0, 0)).isEqualTo("M");
       assertThat(asked).hasSize(i * 3);
@@ -86,6 +118,7 @@ class RoutePlannerTest {
     RouteTable<String> table =
         RoutePlanner.plan(
             snapshot("M 1 2"),
+            Set.of(),
             ReadFrom.LOWEST_LATENCY,
             RoutePlanner.fastest(measured),
             RoutePlannerTest::name);
@@ -95,7 +128,7 @@ class RoutePlannerTest {
   @Test
   void writesKnowOnlyTheMasterEvenIfTheSourceCannotReachIt() {
     RouteTable<String> table =
-        RoutePlanner.plan(snapshot("m 1 2"), ReadFrom.ANY, RoutePlannerTest::name);
+        RoutePlanner.plan(snapshot("m 1 2"), Set.of(), ReadFrom.ANY, RoutePlannerTest::name);
     assertThat(table.candidates(CommandIntent.MASTER_ONLY)).isEqualTo(1);
     assertThat(table.candidate(CommandIntent.MASTER_ONLY, 7, 0)).isEqualTo("m");
     assertThat(table.candidate(CommandIntent.MASTER_ONLY, 7, 1)).isNull();
@@ -112,7 +145,8 @@ class RoutePlannerTest {
     "MASTER, 1 2, ''",
   })
   void tellsTheFirstChoicesFromThoseThatStandIn(ReadFrom policy, String nodes, String first) {
-    RouteTable<String> table = RoutePlanner.plan(snapshot(nodes), policy, RoutePlannerTest::name);
+    RouteTable<String> table =
+        RoutePlanner.plan(snapshot(nodes), Set.of(), policy, RoutePlannerTest::name);
     List<String> choices =
         Stream.of("M", "m", "1", "2").filter(name -> table.isFirstChoice(name::equals)).toList();
     assertThat(String.join("", choices)).isEqualTo(first);
@@ -121,7 +155,7 @@ class RoutePlannerTest {
   @Test
   void theTurnMayOverflow() {
     RouteTable<String> table =
-        RoutePlanner.plan(snapshot("M 1 2"), ReadFrom.REPLICA, RoutePlannerTest::name);
+        RoutePlanner.plan(snapshot("M 1 2"), Set.of(), ReadFrom.REPLICA, RoutePlannerTest::name);
     assertThat(order(table, Integer.MAX_VALUE)).hasSize(2);
     assertThat(order(table, Integer.MIN_VALUE)).hasSize(2);
     assertThat(order(table, -1)).isEqualTo("21");

@@ -32,6 +32,9 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
 
   private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
 
+  /** How long an object of a fallback node is lent, before the first choices are tried again. */
+  private static final long FALLBACK_NANOS = 1_000_000_000;
+
   private final AtomicInteger turns = new AtomicInteger();
   private volatile CallContext context;
   private volatile NodeSearch search;
@@ -66,6 +69,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       made.dialler().end(made.connection);
       throw e;
     }
+    made.fallbackUntil = context.clock().nanos() + (isFirstChoice(made) ? 0 : FALLBACK_NANOS);
     return made;
   }
 
@@ -79,7 +83,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   public void activateObject(PooledObject<Jedis> pooled) throws NotConnectedException {
     LentJedis jedis = (LentJedis) pooled.getObject();
     if (jedis.node.isDemoted()
-        || !isFirstChoice(jedis)
+        || !isFirstChoice(jedis) && !isRecentFallback(jedis)
         || !jedis.dialler().mayBeLent(jedis.connection, pooled)) {
       throw new NotConnectedException(new JedisConnectionException("stale"));
     }
@@ -88,6 +92,10 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       jedis.select(database);
       jedis.connection.leftovers().selectedBack();
     }
+  }
+
+  private boolean isRecentFallback(LentJedis jedis) {
+    return jedis.fallbackUntil - context.clock().nanos() > 0;
   }
 
   private boolean isFirstChoice(LentJedis jedis) {
@@ -170,6 +178,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
     private final NodePool node;
     private final NodeConnection connection;
     private final AtomicBoolean lent = new AtomicBoolean();
+    private volatile long fallbackUntil;
 
     LentJedis(NodePool node) {
       this(node, node.dialler().dial());

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurabilityGu
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.execution.route.CandidateOrder;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -45,6 +46,7 @@ public final class CandidateRounds {
   private final List<Lane> behind = new ArrayList<>(); // of those that were tried
   private final Deadline deadline;
   private RouteTable<Lane> round;
+  private CandidateOrder order; // Of this round; null until it is needed.
   private long roundNanos; // when it began
   private ReadLimits read; // null unless the call only reads
   private boolean hasChoice; // whether another node could have served the last attempt
@@ -158,7 +160,7 @@ public final class CandidateRounds {
   }
 
   private boolean waitsFor(Lane lane) {
-    return read != null && read.waitsFor(lane, tried.contains(lane));
+    return read != null && !order().isAvoided(lane) && read.waitsFor(lane, tried.contains(lane));
   }
 
   long sendBy() {
@@ -203,10 +205,20 @@ public final class CandidateRounds {
     hasChoice = round.candidates(intent) > 1 || guard != null && guard.fallsBackToMaster();
     NodeChoice choice = NodeChoice.among(new Candidates(), masterOnly);
     return switch (choice.action()) {
-      case TRY -> round.candidate(intent, turn, choice.index());
+      case TRY -> order().get(choice.index());
       case WAIT_FOR_REPLICA -> null;
       case NONE_LEFT -> fallback();
     };
+  }
+
+  private CandidateOrder order() {
+    if (order == null) {
+      order = new CandidateOrder(round, intent, turn);
+      if (guard != null && round.master() != null && guard.fallsBackToMaster()) {
+        order.addFallback(round.master());
+      }
+    }
+    return order;
   }
 
   /** Sends a guarded read to the master, or lets it continue without the master. */
@@ -231,7 +243,7 @@ public final class CandidateRounds {
     boolean refused =
         master.pool().waiters().awaitRefusalSince(roundNanos, waitNanos, context.trouble());
     if (refused) {
-      guard.masterIsGone(roundNanos, replicas());
+      guard.masterIsGone(roundNanos, order().comparedReplicas());
     }
     return refused;
   }
@@ -240,17 +252,32 @@ public final class CandidateRounds {
   private final class Candidates implements NodeChoice.Candidates {
     @Override
     public int size() {
-      return round.candidates(intent);
+      return order().size();
     }
 
     @Override
     public boolean isReplica(int index) {
-      return round.candidate(intent, turn, index).isReplica();
+      return order().get(index).isReplica();
+    }
+
+    @Override
+    public int tier(int index) {
+      return order().tier(index);
+    }
+
+    @Override
+    public boolean mayStillServe(int index) {
+      Lane lane = order().get(index);
+      if (tried.contains(lane) && !behind.contains(lane)) {
+        return !context.failsFast() && read.mayRecover(lane, deadline.leftNanos());
+      }
+      boolean stale = guard != null && (behind.contains(lane) || !guard.admits(lane));
+      return (!stale || guard.mayAdmitSoon(lane)) && lane.pool().probe().responds(0);
     }
 
     @Override
     public Candidate inspect(int index) {
-      Lane lane = round.candidate(intent, turn, index);
+      Lane lane = order().get(index);
       if (failsFastAt(lane)) {
         // Later reads need the probe's result to continue without the master.
         lane.pool().probe().responds(0);
@@ -262,6 +289,9 @@ public final class CandidateRounds {
       if (guard != null && !guard.admits(lane)) {
         noteStale();
         return Candidate.EXCLUDED;
+      }
+      if (order().hasLaterTier() && lane.isUnresponsiveMaster()) {
+        return new Candidate(State.UNHEALTHY, false);
       }
       if (lane.admits()) {
         return Candidate.HEALTHY;
@@ -349,8 +379,11 @@ public final class CandidateRounds {
       return;
     }
     tried.add(lane);
+    if (read != null) {
+      read.failedAt(lane, failure, why);
+    }
     if ((lane.isReplica() || guard != null && why.hints) && FailureClassifier.isTimeout(failure)
-        || context.failsFast() && why.hints) {
+        || (context.failsFast() || lane.isReplica() && order().hasLaterTier()) && why.hints) {
       lane.pool().probe().responds(0);
     }
     if (!lane.isReplica()) {
@@ -358,20 +391,12 @@ public final class CandidateRounds {
       if (guard != null
           && guard.mayMiss()
           && FailureClassifier.isRefusedConnection(failure)
-          && replicas() > 0) {
+          && order().replicas() > 0) {
         needsNewRefusal = !acceptRefusal(lane, 0);
       }
     } else {
-      earlyEnd.failedAtReplica(lane.pool(), failure, replicas(), lastResort() != null);
+      earlyEnd.failedAtReplica(lane.pool(), failure, order().replicas(), lastResort() != null);
     }
-  }
-
-  private int replicas() {
-    int replicas = 0;
-    for (int i = 0; i < round.candidates(intent); i++) {
-      replicas += round.candidate(intent, turn, i).isReplica() ? 1 : 0;
-    }
-    return replicas;
   }
 
   /**
@@ -447,6 +472,7 @@ public final class CandidateRounds {
 
   private void begin(RouteTable<Lane> table) {
     round = table;
+    order = null;
     roundNanos = context.clock().nanos();
     tried.clear();
     behind.clear();

@@ -9,8 +9,11 @@ import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.ReadTable;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Records the failures of one read, and applies {@link ReadTable} to them and to what is known
@@ -30,8 +33,16 @@ final class ReadLimits {
   private final CallContext context;
   private final List<Lane> missed = new ArrayList<>();
   private final List<Lane> closedBy = new ArrayList<>();
+  private final Map<Lane, Outlook> outlooks = new HashMap<>();
   private int closes;
   private ReadTable table;
+
+  /** Whether a node at which the read has failed may serve its next attempt. */
+  private enum Outlook {
+    GOOD,
+    IF_IT_RESPONDS,
+    NONE
+  }
 
   ReadLimits(CallContext context, ReadCost cost) {
     this.context = context;
@@ -96,6 +107,29 @@ final class ReadLimits {
       closedBy.add(lane);
     }
     return !isClosedByServers();
+  }
+
+  /**
+   * Records a failure for {@link #mayRecover}. A node gets one more chance after a broken
+   * connection, which may only have been idle for too long.
+   */
+  void failedAt(Lane lane, RuntimeException failure, NodeFault why) {
+    boolean refused =
+        failure instanceof JedisDataException || FailureClassifier.isRefusedConnection(failure);
+    Outlook outlook = refused || outlooks.containsKey(lane) ? Outlook.NONE : Outlook.GOOD;
+    boolean late = why == NodeFault.FULL || FailureClassifier.isTimeout(failure);
+    outlooks.put(lane, late ? Outlook.IF_IT_RESPONDS : outlook);
+  }
+
+  /**
+   * Returns whether a node at which the read has failed may serve its next attempt.
+   *
+   * @param waitNanos how long the read can wait for a probe
+   */
+  boolean mayRecover(Lane lane, long waitNanos) {
+    Outlook outlook = outlooks.get(lane);
+    return outlook == Outlook.GOOD
+        || outlook == Outlook.IF_IT_RESPONDS && lane.pool().probe().responds(waitNanos);
   }
 
   /**

@@ -289,6 +289,20 @@ public final class ReadGuard {
           : mayHaveAll(proofs, node, now);
     }
 
+    /**
+     * Whether a replica that is not known to have caught up may still serve the read: because the
+     * read can continue without the master, or because the offset probes have only just begun.
+     */
+    public boolean mayAdmitSoon(Lane lane) {
+      if (isMaster(lane)) {
+        return false;
+      }
+      long now = clock.nanos();
+      Proofs.Standing known = probes.proofs().standing(lane.pool().address());
+      boolean measured = known != null && now - known.askedNanos() < 2 * pace.toNanos();
+      return isWaivable() || !bounds.isNothing() && !measured && now - start < PATIENCE_NANOS;
+    }
+
     private Proofs.Standing proof(Proofs proofs, NodeAddress node, long now) {
       Proofs.Standing known = proofs.standing(node);
       boolean inherits = mayMiss() && !proofs.satisfies(known, need, now);

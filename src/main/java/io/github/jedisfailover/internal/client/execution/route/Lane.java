@@ -47,6 +47,11 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
     return !pool.evidence().isUnresponsive() && !pool.evidence().hasAbandonedRead();
   }
 
+  /** A master that runs an expensive read of this client does not count as unresponsive. */
+  public boolean isUnresponsiveMaster() {
+    return breaker == null && pool.evidence().isUnresponsive() && !pool.evidence().isBusy();
+  }
+
   public boolean isReplica() {
     return breaker != null;
   }

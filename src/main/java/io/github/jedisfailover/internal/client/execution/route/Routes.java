@@ -12,22 +12,26 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The route table in force. Written under the hub's lock, read without any. */
 public final class Routes implements RouteSource {
   private final NodePools pools;
   private volatile ReadFrom readFrom;
   private volatile boolean singleServer;
-  private volatile Lanes lanes = new Lanes(TopologySnapshot.UNKNOWN, Map.of());
+  private volatile Set<NodeAddress> avoided = Set.of();
+  private volatile Lanes lanes = new Lanes(TopologySnapshot.UNKNOWN, Set.of(), Map.of());
   private volatile RouteTable<Lane> table = RouteTable.empty();
 
   /**
    * All nodes that take part in anything, for tables of other policies.
    *
    * @param snapshot what they were made from
+   * @param avoided the replicas that are the last choice of reads
    * @param byNode fit replicas and the master
    */
-  record Lanes(TopologySnapshot snapshot, Map<NodeAddress, Lane> byNode) {}
+  record Lanes(
+      TopologySnapshot snapshot, Set<NodeAddress> avoided, Map<NodeAddress, Lane> byNode) {}
 
   public Routes(NodePools pools, ReadFrom readFrom) {
     this.pools = pools;
@@ -62,6 +66,11 @@ public final class Routes implements RouteSource {
     singleServer = true;
   }
 
+  /** Makes these replicas the last choice of reads, from the next {@link #apply} on. */
+  public void avoid(Set<NodeAddress> replicas) {
+    avoided = replicas;
+  }
+
   /** Returns the policy by which routes are planned. */
   ReadFrom planned(ReadFrom policy) {
     return singleServer ? ReadFrom.MASTER : policy;
@@ -82,8 +91,9 @@ public final class Routes implements RouteSource {
       }
     }
     Lane former = table.master();
-    lanes = new Lanes(snapshot, next);
-    table = RoutePlanner.plan(snapshot, planned(readFrom), node -> next.get(node.address()));
+    lanes = new Lanes(snapshot, avoided, next);
+    table =
+        RoutePlanner.plan(snapshot, avoided, planned(readFrom), node -> next.get(node.address()));
     if (former != null) {
       former.pool().waiters().wake();
     }

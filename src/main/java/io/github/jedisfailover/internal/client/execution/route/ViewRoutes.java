@@ -57,10 +57,14 @@ public final class ViewRoutes implements RouteSource {
   private RouteTable<Lane> plan(Routes.Lanes lanes, List<NodeAddress> order) {
     if (order.isEmpty()) {
       return RoutePlanner.plan(
-          lanes.snapshot(), routes.planned(policy), node -> lanes.byNode().get(node.address()));
+          lanes.snapshot(),
+          lanes.avoided(),
+          routes.planned(policy),
+          node -> lanes.byNode().get(node.address()));
     }
     return RoutePlanner.plan(
         lanes.snapshot(),
+        lanes.avoided(),
         policy,
         RoutePlanner.fastest(order),
         node -> lanes.byNode().get(node.address()));

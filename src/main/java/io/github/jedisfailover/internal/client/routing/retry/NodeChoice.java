@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.routing.retry;
 
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,6 +9,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The first healthy candidate wins. An unhealthy one is the last choice, because it may still
  * reply. A read that waits for a busy replica skips the master, which it could occupy too.
+ *
+ * <p>The candidates of a later tier do not exist for a call while an earlier candidate may still
+ * serve it, if only in the next round. One lost connection or one late reply therefore does not
+ * send a read to a node whose data may be wrong.
  *
  * @param index the position of the chosen candidate; it applies only to {@link Action#TRY}
  */
@@ -52,6 +57,15 @@ public record NodeChoice(Action action, int index) {
 
     boolean isReplica(int index);
 
+    /** Returns 0 for an ordinary candidate, and more for one that is only a last choice. */
+    int tier(int index);
+
+    /**
+     * Returns whether a candidate that is not healthy may yet serve the call. That can wait for a
+     * probe, so it is asked only if a later tier would serve the call otherwise.
+     */
+    boolean mayStillServe(int index);
+
     /**
      * Returns a candidate's state. That can use up a circuit breaker's permit, so each candidate is
      * inspected at most once, and none after a healthy one.
@@ -68,9 +82,22 @@ public record NodeChoice(Action action, int index) {
     int suspended = -1;
     int unhealthy = -1;
     boolean awaitsReplica = false;
+    int tier = 0;
+    boolean staysInTier = false;
     for (int i = 0; i < candidates.size(); i++) {
       if (candidates.isReplica(i) ? masterOnly : awaitsReplica) {
         continue;
+      }
+      if (candidates.tier(i) > tier) {
+        staysInTier =
+            staysInTier
+                || awaitsReplica
+                || suspended >= 0
+                || IntStream.range(0, i).anyMatch(candidates::mayStillServe);
+        if (staysInTier) {
+          continue;
+        }
+        tier = candidates.tier(i);
       }
       Candidate candidate = candidates.inspect(i);
       if (candidate.state() == State.HEALTHY) {

@@ -43,6 +43,30 @@ class NodeChoiceTest {
         .isEqualTo(expected);
   }
 
+  /** Each "last:" raises the tier, and "+able" marks a node that may still serve the call. */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      last:HEALTHY,                                     0
+      EXCLUDED master:EXCLUDED last:HEALTHY,            2
+      UNHEALTHY master:UNHEALTHY last:HEALTHY,          2
+      UNHEALTHY last:UNHEALTHY,                         0
+      UNHEALTHY last:SUSPENDED,                         1
+      SUSPENDED master:EXCLUDED last:HEALTHY,           0
+      UNHEALTHY+able last:HEALTHY,                      0
+      EXCLUDED+awaited master:HEALTHY last:HEALTHY,     WAIT_FOR_REPLICA
+      EXCLUDED+able last:HEALTHY last:HEALTHY,          NONE_LEFT
+      EXCLUDED+able last:HEALTHY master:HEALTHY,        2
+      master:EXCLUDED+able last:HEALTHY,                NONE_LEFT
+      master:EXCLUDED last:EXCLUDED+able last:HEALTHY,  2
+      master:EXCLUDED last:EXCLUDED+able last:last:HEALTHY, NONE_LEFT
+      master:EXCLUDED last:EXCLUDED last:last:HEALTHY,  2
+      """)
+  void aLaterTierServesOnlyIfNoEarlierCandidateCan(String nodes, String expected) {
+    aHealthyNodeComesFirstAndABusyReplicaSparesTheMaster(nodes, false, expected);
+  }
+
   @Test
   void onlyNodesThatCouldBeChosenAreInspected() {
     Nodes nodes = new Nodes("EXCLUDED+awaited master:HEALTHY HEALTHY HEALTHY");
@@ -71,11 +95,21 @@ class NodeChoiceTest {
     }
 
     @Override
+    public int tier(int index) {
+      return words.get(index).split("last:").length - 1;
+    }
+
+    @Override
+    public boolean mayStillServe(int index) {
+      return words.get(index).endsWith("+able");
+    }
+
+    @Override
     public Candidate inspect(int index) {
       inspected.add(index);
       String word = words.get(index);
       return new Candidate(
-          State.valueOf(word.replaceAll("master:|\\+awaited", "")), word.endsWith("+awaited"));
+          State.valueOf(word.replaceAll("master:|last:|\\+\\w+", "")), word.endsWith("+awaited"));
     }
   }
 }

@@ -1,0 +1,67 @@
+package io.github.jedisfailover.internal.client.execution.route;
+
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The candidates of one call in order of preference, with their tiers. Not thread-safe. */
+@NullMarked
+public final class CandidateOrder {
+  private final List<Lane> lanes;
+  private final List<Lane> avoided;
+
+  /**
+   * Takes the order of the table.
+   *
+   * @param turn moves the start among nodes that take turns
+   */
+  public CandidateOrder(RouteTable<Lane> table, CommandIntent intent, int turn) {
+    int size = table.candidates(intent);
+    lanes = new ArrayList<>(size);
+    for (int i = 0; i < size; i++) {
+      lanes.add(table.candidate(intent, turn, i));
+    }
+    // A write must not wait for the order of the reads.
+    avoided = intent == CommandIntent.ANY_NODE ? table.avoided() : List.of();
+  }
+
+  /** Puts a master that only the read's consistency permits ahead of the avoided replicas. */
+  public void addFallback(Lane master) {
+    if (!avoided.isEmpty() && !lanes.contains(master) && master.pool().isReachable()) {
+      lanes.add(lanes.size() - avoided.size(), master);
+    }
+  }
+
+  public int size() {
+    return lanes.size();
+  }
+
+  public Lane get(int index) {
+    return lanes.get(index);
+  }
+
+  /** A candidate serves the call only if none of a lower tier can. */
+  public int tier(int index) {
+    return isAvoided(lanes.get(index)) ? 1 : 0;
+  }
+
+  public boolean isAvoided(Lane lane) {
+    return avoided.contains(lane);
+  }
+
+  public boolean hasLaterTier() {
+    return !avoided.isEmpty();
+  }
+
+  public int replicas() {
+    return (int) lanes.stream().filter(Lane::isReplica).count();
+  }
+
+  /** Returns how many replicas a read compares to find the highest offset after a master's exit. */
+  public int comparedReplicas() {
+    int preferred = replicas() - avoided.size();
+    return preferred > 0 ? preferred : avoided.size();
+  }
+}
