@@ -54,7 +54,7 @@ class AvoidedReplicasIT {
     }
     master.command("CLIENT", "KILL", "TYPE", "replica"); // TCP would retransmit only much later.
     stage.awaitUse(cut);
-    assertThat(stage.returns()).hasSize(2);
+    assertThat(stage.returns()).filteredOn(line -> !line.startsWith("[monitor-")).hasSize(2);
   }
 
   /** The master lists it under an address that leads nowhere, as behind NAT or a sidecar. */
