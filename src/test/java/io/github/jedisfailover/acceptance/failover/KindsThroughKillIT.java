@@ -82,7 +82,7 @@ class KindsThroughKillIT {
         route("xadd", true, r -> r.xadd("s", StreamEntryID.NEW_ENTRY, Map.of("f", "v"))),
         route("xrange", false, r -> r.xrange("s", (StreamEntryID) null, null)),
         route("xlen", false, r -> r.xlen("s")),
-        route("xpending", false, r -> r.xpending("s", "g")),
+        route("xpending", true, r -> r.xpending("s", "g")),
         route("xreadgroup", true, KindLoads::take),
         route("xack", true, r -> r.xack("s", "g", new StreamEntryID("1-1"))));
   }

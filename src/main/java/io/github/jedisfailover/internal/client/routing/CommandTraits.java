@@ -83,6 +83,21 @@ public final class CommandTraits {
         // These administer search and time series clusters, or debug a module.
         "_FT.* SEARCH.CLUSTER* TIMESERIES.*"),
 
+    /**
+     * The reply contains delivery counts or idle times, whose changes Redis does not replicate. A
+     * replica serves the read only if the master does not respond, or the policy excludes it.
+     */
+    UNREPLICATED_READ(Match.NAME, "XPENDING XINFO"),
+
+    /** The reply is in the order of a hash table, whose seed differs between server processes. */
+    HASH_ORDERED_READ(Match.NAME, "HGETALL HKEYS HVALS SMEMBERS SINTER SUNION SDIFF KEYS DUMP"),
+
+    /** With {@code BY}, the elements of a set that have no distinct weights stay in that order. */
+    SORTING_READ(Match.NAME, "SORT_RO"),
+
+    /** The command runs a script or a function. Its second argument is the number of keys. */
+    SCRIPT(Match.NAME, "EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO"),
+
     /** A replica may run the command only with some subcommands, or without some option. */
     ROUTED_BY_ARGUMENTS(Match.NAME, "OBJECT XINFO FT.AGGREGATE FT.HYBRID"),
 

@@ -5,6 +5,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,8 +84,14 @@ public final class RoutePlanner {
             .flatMap(group -> ranked(group, rank).stream())
             .filter(view -> !sharing.contains(view))
             .toList();
+    List<N> inTurn = nodes(sharing, node);
+    List<NodeView> byAddress =
+        sharing.stream().sorted(Comparator.comparing(NodeView::address)).toList();
     return new RouteTable.Reads<>(
-        nodes(sharing, node), nodes(afterwards, node), nodes(avoided, node));
+        inTurn,
+        nodes(byAddress, node).stream().map(inTurn::indexOf).toList(),
+        nodes(afterwards, node),
+        nodes(avoided, node));
   }
 
   /**

@@ -22,10 +22,12 @@ public final class RouteTable<N> {
    * Who serves reads.
    *
    * @param inTurn share them
+   * @param turnsByAddress the indexes of those, in the order of their addresses
    * @param afterwards are asked when all of those failed
    * @param avoided the replicas among them that are the last choice
    */
-  record Reads<N>(List<N> inTurn, List<N> afterwards, List<N> avoided) {}
+  record Reads<N>(
+      List<N> inTurn, List<Integer> turnsByAddress, List<N> afterwards, List<N> avoided) {}
 
   /**
    * @param master the writable node, or {@code null}
@@ -42,7 +44,7 @@ public final class RouteTable<N> {
     return new RouteTable<>(
         TopologySnapshot.UNKNOWN.version(),
         null,
-        () -> new Reads<>(List.of(), List.of(), List.of()));
+        () -> new Reads<>(List.of(), List.of(), List.of(), List.of()));
   }
 
   private Reads<N> reads() {
@@ -101,6 +103,15 @@ public final class RouteTable<N> {
   /** Returns the candidates for reads that serve one only if no other candidate can. */
   public List<N> avoided() {
     return reads().avoided();
+  }
+
+  /**
+   * Returns the turn of a read with this {@link KeyAffinity}. It selects the same node in every
+   * client, whatever the order of its snapshot. Call it only if the table {@link #takesTurns}.
+   */
+  public int turnOf(int affinity) {
+    List<Integer> turns = reads().turnsByAddress();
+    return turns.get(affinity % turns.size());
   }
 
   /** Whether the order of reads depends on the turn. */

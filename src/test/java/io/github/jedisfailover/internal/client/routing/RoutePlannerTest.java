@@ -97,6 +97,16 @@ class RoutePlannerTest {
     assertThat(String.join("", table.avoided())).isEqualTo(first.replaceAll("[^13]", ""));
   }
 
+  @ParameterizedTest(name = "{0} of {1}: {2}")
+  @CsvSource({"REPLICA, M 1 2 3, 1231", "REPLICA, 3 M 1 2, 1231", "ANY, 2 M 1, 12M1"})
+  void aKeySelectsAmongTheNodesInTheOrderOfTheirAddresses(
+      ReadFrom policy, String nodes, String expected) {
+    RouteTable<String> table =
+        RoutePlanner.plan(snapshot(nodes), Set.of(), policy, RoutePlannerTest::name);
+    assertThat(Stream.of(0, 1, 2, 3).map(key -> order(table, table.turnOf(key)).substring(0, 1)))
+        .containsExactly(expected.split(""));
+  }
+
   @Test
   void noWriteWaitsForATestOfNodes() {
     List<NodeAddress> asked = new ArrayList<>();

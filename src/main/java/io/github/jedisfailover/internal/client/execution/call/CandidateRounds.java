@@ -214,8 +214,11 @@ public final class CandidateRounds {
   private CandidateOrder order() {
     if (order == null) {
       order = new CandidateOrder(round, intent, turn);
-      if (guard != null && round.master() != null && guard.fallsBackToMaster()) {
-        order.addFallback(round.master());
+      Lane master = guard == null ? null : round.master();
+      if (master != null && guard.isMasterFirst()) {
+        order.preferMaster(master);
+      } else if (master != null && guard.fallsBackToMaster()) {
+        order.addFallback(master);
       }
     }
     return order;
@@ -442,7 +445,7 @@ public final class CandidateRounds {
   public void succeeded(Lane lane) {
     if (intent == CommandIntent.MASTER_ONLY) {
       context.watch().wrote(lane.pool(), start());
-    } else if (guard != null && lane.pool().role() == NodeRole.MASTER) {
+    } else if (guard != null && !guard.isMasterFirst() && lane.pool().role() == NodeRole.MASTER) {
       boolean replicasFirst = context.routes().policy().order() == Order.REPLICA_PREFERRED;
       if (toldStale || replicasFirst) {
         context.watch().reads().atMaster(toldStale);

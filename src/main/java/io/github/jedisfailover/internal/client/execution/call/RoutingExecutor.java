@@ -16,6 +16,7 @@ import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.KeyAffinity;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.ReadTable;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
@@ -151,7 +152,7 @@ public final class RoutingExecutor implements CommandExecutor {
       return repeated(command, intent, 0, context.routes().table(), start, null, trace).run();
     }
     RouteTable<Lane> table = context.routes().table();
-    int turn = intent == CommandIntent.ANY_NODE && table.takesTurns() ? turns.getAndIncrement() : 0;
+    int turn = intent == CommandIntent.ANY_NODE ? turn(table, command) : 0;
     Lane lane = impatient ? null : table.candidate(intent, turn, 0);
     ReadCost cost = intent == CommandIntent.ANY_NODE ? ReadCost.of(command.getArguments()) : null;
     if (lane == null
@@ -181,9 +182,9 @@ public final class RoutingExecutor implements CommandExecutor {
   private <T> T read(CommandObject<T> command, long start, CallTrace trace) {
     context.watch().reads().read();
     RouteTable<Lane> table = context.routes().table();
-    int turn = table.takesTurns() ? guard.turn(turns) : 0;
-    Lane lane =
-        guard.isPlain() && !impatient ? table.candidate(CommandIntent.ANY_NODE, turn, 0) : null;
+    int turn = turn(table, command);
+    boolean direct = guard.isPlain() && !impatient && !guard.prefersMaster(command.getArguments());
+    Lane lane = direct ? table.candidate(CommandIntent.ANY_NODE, turn, 0) : null;
     long since = lane == null ? 0 : guard.since(command.getArguments());
     boolean any = lane != null && guard.needsNoProof(lane, since);
     Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
@@ -204,6 +205,18 @@ public final class RoutingExecutor implements CommandExecutor {
       call.failedAt(lane, e);
       return call.run();
     }
+  }
+
+  /** Selects the first node of a read among those that share the reads. */
+  private int turn(RouteTable<Lane> table, CommandObject<?> read) {
+    if (!table.takesTurns()) {
+      return 0;
+    }
+    if (guard != null && guard.isMonotonic()) {
+      return guard.threadTurn();
+    }
+    int affinity = KeyAffinity.of(read.getArguments());
+    return affinity == KeyAffinity.NONE ? turns.getAndIncrement() : table.turnOf(affinity);
   }
 
   private static boolean needsPing(Lane lane, ReadCost cost, long now) {

@@ -14,13 +14,14 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -49,6 +50,7 @@ public final class ReadGuard {
   private final Need bounds;
   private final Duration pace;
   private final ReadRequirement past;
+  private final boolean allowsMaster;
 
   public ReadGuard(
       Probes probes,
@@ -62,6 +64,7 @@ public final class ReadGuard {
     this.clock = clock;
     this.master = master;
     this.past = past;
+    allowsMaster = policy.allowsMaster();
     bounds = boundsOf(policy);
     Duration forBound = policy.maxLag().map(Probes::paceFor).orElse(Probes.SESSION_PACE);
     boolean also = policy.maxLagBytes().isPresent();
@@ -92,10 +95,19 @@ public final class ReadGuard {
     return past instanceof CausalReads;
   }
 
-  /** Whose turn it is: a thread whose reads never go back in time stays with one replica. */
-  public int turn(AtomicInteger turns) {
-    boolean stays = past instanceof CausalReads following && following.isMonotonic();
-    return stays ? CausalReads.thisThread() : turns.getAndIncrement();
+  /** Whether a thread's reads never go back in time. */
+  public boolean isMonotonic() {
+    return past instanceof CausalReads following && following.isMonotonic();
+  }
+
+  /** Returns a turn that keeps this thread with one replica. */
+  public int threadTurn() {
+    return CausalReads.thisThread();
+  }
+
+  /** Whether the read goes to a replica only if the master does not respond. */
+  public boolean prefersMaster(CommandArguments read) {
+    return allowsMaster && CommandTraits.has(read, Trait.UNREPLICATED_READ);
   }
 
   /** Since when a replica must have all; only if {@link #isPlain}. */
@@ -145,13 +157,14 @@ public final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(need, start, ReadCost.of(read));
+    return new Call(need, start, ReadCost.of(read), prefersMaster(read));
   }
 
   /** For reads that one node is to serve together. */
   public Call call(List<CommandArguments> reads, ReadCost cost, long start) {
     long since = ((CausalReads) past).since(reads);
-    return new Call(since == LastWriteTimes.NEVER ? bounds : bounds.since(since), start, cost);
+    Need need = since == LastWriteTimes.NEVER ? bounds : bounds.since(since);
+    return new Call(need, start, cost, reads.stream().anyMatch(this::prefersMaster));
   }
 
   /** One read, with all its attempts. Not thread-safe. */
@@ -159,6 +172,7 @@ public final class ReadGuard {
     private final long start;
     private final boolean slow;
     private final boolean expensive;
+    private final boolean masterFirst;
     private Need need;
     private boolean takesAny;
     private boolean mayProbe = true;
@@ -175,12 +189,18 @@ public final class ReadGuard {
     /**
      * @param need what it must see
      */
-    private Call(Need need, long start, ReadCost cost) {
+    private Call(Need need, long start, ReadCost cost, boolean masterFirst) {
+      this.masterFirst = masterFirst;
       this.expensive = cost == ReadCost.EXPENSIVE;
       this.slow = cost != ReadCost.QUICK;
       this.need = need;
       this.start = start;
       this.footing = past instanceof CausalReads following ? following.lastRead() : null;
+    }
+
+    /** See {@link ReadGuard#prefersMaster}. */
+    public boolean isMasterFirst() {
+      return masterFirst;
     }
 
     /** Whether it goes to the master when no replica has what it needs, whatever the policy. */
@@ -381,7 +401,9 @@ public final class ReadGuard {
         throw new LeaseFailedException(
             Reason.CONNECT, "The offset check before a read got no reply", e.getCause());
       }
-      if (!isMaster(lane)) {
+      if (isMaster(lane)) {
+        lane.pool().evidence().measured(clock.nanos() - askedNanos);
+      } else {
         confirm(lane, answer);
       }
     }
@@ -439,7 +461,7 @@ public final class ReadGuard {
 
     /** Longest wait for a sign of life of the master; 0 for the usual time-out. */
     public int patienceMillis(Lane lane) {
-      return isMaster(lane) && (isWaivable() || takesAny)
+      return isMaster(lane) && (isWaivable() || takesAny || masterFirst)
           ? MasterSilence.patienceMillis(lane.pool().evidence())
           : 0;
     }

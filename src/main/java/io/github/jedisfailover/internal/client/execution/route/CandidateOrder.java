@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public final class CandidateOrder {
   private final List<Lane> lanes;
   private final List<Lane> avoided;
+  private boolean masterFirst;
 
   /**
    * Takes the order of the table.
@@ -34,6 +35,14 @@ public final class CandidateOrder {
     }
   }
 
+  /** Makes all replicas a later tier than the master. An unreachable master stays the last. */
+  public void preferMaster(Lane master) {
+    masterFirst = true;
+    if (master.pool().isReachable() && lanes.remove(master)) {
+      lanes.add(0, master);
+    }
+  }
+
   public int size() {
     return lanes.size();
   }
@@ -44,7 +53,11 @@ public final class CandidateOrder {
 
   /** A candidate serves the call only if none of a lower tier can. */
   public int tier(int index) {
-    return isAvoided(lanes.get(index)) ? 1 : 0;
+    Lane lane = lanes.get(index);
+    if (isAvoided(lane)) {
+      return 2;
+    }
+    return masterFirst && lane.isReplica() ? 1 : 0;
   }
 
   public boolean isAvoided(Lane lane) {
@@ -52,7 +65,7 @@ public final class CandidateOrder {
   }
 
   public boolean hasLaterTier() {
-    return !avoided.isEmpty();
+    return !avoided.isEmpty() || masterFirst && replicas() > 0;
   }
 
   public int replicas() {
