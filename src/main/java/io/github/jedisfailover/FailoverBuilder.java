@@ -309,6 +309,19 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets whether the client sends {@code TOUCH} for the reads that replicas and the client-side
+   * cache serve; default {@code true}. It does so only while the master has {@code maxmemory} and
+   * an LRU or LFU policy, which would otherwise evict the most popular keys.
+   *
+   * @param touch {@code false} to send neither {@code TOUCH} nor {@code INFO memory}
+   * @return this builder
+   */
+  public final B touchKeys(boolean touch) {
+    config.touchKeys(touch);
+    return self();
+  }
+
+  /**
    * How calls are repeated; default {@link RetryPolicy#DEFAULT}.
    *
    * @param policy the policy

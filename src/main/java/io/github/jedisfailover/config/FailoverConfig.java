@@ -38,6 +38,7 @@ public final class FailoverConfig {
   private final ReadFrom readFrom;
   private final Consistency consistency;
   private final boolean subscribeByReadFrom;
+  private final boolean touchKeys;
   private final RetryPolicy retry;
   private final Duration callTimeout;
   private final Duration startTimeout;
@@ -63,6 +64,7 @@ public final class FailoverConfig {
     this.readFrom = b.readFrom;
     this.consistency = b.consistency;
     this.subscribeByReadFrom = b.subscribeByReadFrom;
+    this.touchKeys = b.touchKeys;
     this.retry = b.retry;
     this.callTimeout = b.callTimeout;
     this.startTimeout = b.startTimeout;
@@ -102,6 +104,7 @@ public final class FailoverConfig {
     copy.readFrom = readFrom;
     copy.consistency = consistency;
     copy.subscribeByReadFrom = subscribeByReadFrom;
+    copy.touchKeys = touchKeys;
     copy.retry = retry;
     copy.callTimeout = callTimeout;
     copy.startTimeout = startTimeout;
@@ -196,6 +199,16 @@ public final class FailoverConfig {
    */
   public boolean subscribeByReadFrom() {
     return subscribeByReadFrom;
+  }
+
+  /**
+   * Returns whether a master with LRU or LFU eviction is sent the keys of the reads that replicas
+   * and the client-side cache serve.
+   *
+   * @return {@code true} by default
+   */
+  public boolean touchKeys() {
+    return touchKeys;
   }
 
   /**
@@ -314,6 +327,7 @@ public final class FailoverConfig {
     private ReadFrom readFrom = ReadFrom.REPLICA_PREFERRED;
     private Consistency consistency = Consistency.FOLLOWING;
     private boolean subscribeByReadFrom;
+    private boolean touchKeys = true;
     private RetryPolicy retry = RetryPolicy.DEFAULT;
     private Duration callTimeout = Duration.ofSeconds(10);
     private Duration startTimeout = Duration.ofSeconds(10);
@@ -486,6 +500,19 @@ public final class FailoverConfig {
      */
     public Builder subscribeByReadFrom(boolean byReadFrom) {
       this.subscribeByReadFrom = byReadFrom;
+      return this;
+    }
+
+    /**
+     * Sets whether the client sends {@code TOUCH} for the reads that replicas and the client-side
+     * cache serve; default {@code true}. It does so only while the master has {@code maxmemory} and
+     * an LRU or LFU policy, which would otherwise evict the most popular keys.
+     *
+     * @param touch {@code false} to send neither {@code TOUCH} nor {@code INFO memory}
+     * @return this builder
+     */
+    public Builder touchKeys(boolean touch) {
+      this.touchKeys = touch;
       return this;
     }
 

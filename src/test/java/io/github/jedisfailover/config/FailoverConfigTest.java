@@ -43,6 +43,7 @@ class FailoverConfigTest {
             .sharedWriteLimit(9)
             .copyTimeout(Duration.ofSeconds(9))
             .subscribeByReadFrom(true)
+            .touchKeys(false)
             .retry(RetryPolicy.DEFAULT.withMaxAttempts(7))
             .callTimeout(Duration.ofSeconds(7))
             .startTimeout(Duration.ofSeconds(8))

@@ -21,9 +21,8 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
  * Makes Boot's cache manager read from the master unless {@code jedis-failover.read-from} is set.
- * LRU and LFU eviction count only the reads that the master serves, so reading from replicas would
- * make it evict the most used keys. With {@code jedis-failover.reactive}, it also supports
- * asynchronous methods.
+ * LRU and LFU eviction then count every read, even without {@code TOUCH}. With {@code
+ * jedis-failover.reactive}, it also supports asynchronous methods.
  */
 @AutoConfiguration(after = {JedisFailoverAutoConfiguration.class, ReactiveAutoConfiguration.class})
 @ConditionalOnClass(value = RedisCacheManager.class, name = JedisVersion.MARKER)

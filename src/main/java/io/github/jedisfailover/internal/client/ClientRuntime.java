@@ -31,6 +31,7 @@ import io.github.jedisfailover.internal.client.observe.jmx.JmxRegistration;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
+import io.github.jedisfailover.internal.client.touch.KeyTouches;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.election.ElectionSource;
@@ -72,6 +73,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final Probes probes;
   private final Routes routes;
   private final ClientCache cache; // null without client-side caching
+  private final KeyTouches touches;
   private final TopologyHub hub;
   private final CallContext context;
   private final MasterConnectionProvider provider;
@@ -115,6 +117,7 @@ public final class ClientRuntime implements AutoCloseable {
         config.cacheConfig().isPresent()
             ? new ClientCache(settings::config, probes, clock, threads, metrics)
             : null;
+    touches = new KeyTouches(config.touchKeys(), connections, clock, threads);
     hub = new TopologyHub(this::changed);
     source = opened(choice);
     if (source instanceof BuiltInSource ours) {
@@ -139,6 +142,7 @@ public final class ClientRuntime implements AutoCloseable {
             clock,
             observation.calls(),
             following,
+            touches,
             new DurabilityGuard(source, () -> settings.config().durability()),
             closed::get,
             ViewOptions.SAME);
@@ -305,6 +309,7 @@ public final class ClientRuntime implements AutoCloseable {
 
   private void route(TopologySnapshot snapshot) {
     routes.apply(snapshot);
+    touches.follow(routes.master() == null ? null : routes.master().pool());
     if (cache != null) {
       cache.follow(routes.master() == null ? null : routes.master().pool());
     }
@@ -396,6 +401,7 @@ public final class ClientRuntime implements AutoCloseable {
     }
     quietly(source);
     quietly(probes);
+    quietly(touches);
     quietly(observation::stopChecks);
     quietly(pools);
     provider.closeLoans();

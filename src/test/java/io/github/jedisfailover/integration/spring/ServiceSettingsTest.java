@@ -24,8 +24,8 @@ class ServiceSettingsTest {
       pool.numTestsPerEvictionRun pool.testOnBorrow pool.testOnCreate pool.testOnReturn
       pool.testWhileIdle pool.timeBetweenEvictionRuns preset protocol readFrom restartGrace
       retry.initialBackoff retry.maxAttempts retry.maxBackoff retry.repeats sharedConnections
-      sharedWriteLimit socketTimeout startTimeout subscribeByReadFrom unreachableAfter uri
-      warmConnections warmTimeout whenUncertain
+      sharedWriteLimit socketTimeout startTimeout subscribeByReadFrom touchKeys unreachableAfter
+      uri warmConnections warmTimeout whenUncertain
       """;
 
   private static final String IGNORED =

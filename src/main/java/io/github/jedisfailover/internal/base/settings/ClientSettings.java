@@ -105,6 +105,11 @@ final class ClientSettings {
                 "Whether subscriptions follow the read policy instead of using the master.",
                 "false")
             .shown(FailoverConfig::subscribeByReadFrom),
+        Setting.of("touchKeys", Boolean.class, (d, t) -> d.client.touchKeys(t.truth()))
+            .about(
+                "Whether a master with LRU or LFU eviction is sent TOUCH for the reads that replicas and the client-side cache serve.",
+                "true")
+            .shown(FailoverConfig::touchKeys),
         Setting.of("callTimeout", Duration.class, (d, t) -> d.client.callTimeout(t.duration()))
             .about("Deadline of one call, including retries and waiting for a new master.", "10s")
             .shown(FailoverConfig::callTimeout)

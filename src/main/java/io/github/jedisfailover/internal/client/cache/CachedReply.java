@@ -57,6 +57,11 @@ public final class CachedReply {
     return Resp3PairReplies.of(command).getBuilder().build(copies || !shared ? value : copy(value));
   }
 
+  /** Returns the stored reply, which shows which values are null. It must not be changed. */
+  public @Nullable Object outline() {
+    return value;
+  }
+
   /** The master ran the read before this time. */
   public long receivedAt() {
     return receivedAt;

@@ -122,7 +122,8 @@ public final class Views {
     ReadGuard guard = session == null ? guard(policy) : guard(policy, session);
     CachedReads cached =
         cache != null && own.terms().cached() && policy.allowsReplica()
-            ? new CachedReads(cache, own.following(), session, master, own.settings(), policy)
+            ? new CachedReads(
+                cache, own.following(), own.touches(), session, master, own.settings(), policy)
             : null;
     return unguarded.view(own, guard, session, cached, onClose);
   }

@@ -63,7 +63,9 @@ public enum Rule {
   REPLICA_LAGGING(WARNING, false, "A replica is more than 10 s or the whole backlog behind."),
   SETTINGS_DIFFER(WARNING, false, "The nodes have different settings."),
   EVICTS_WHAT_IS_READ(
-      WARNING, false, "The master's LRU or LFU eviction does not see reads on replicas."),
+      WARNING,
+      false,
+      "The master's LRU or LFU eviction does not see other clients' reads on replicas."),
   CONFIG_NOT_KEPT(WARNING, false, "A node runs without a configuration file."),
   MODULES_REWRITTEN(
       WARNING, false, "`CONFIG REWRITE` can prevent a node with modules from restarting."),

@@ -289,8 +289,9 @@ final class ServerRules {
                     + facts.read().stream()
                         .map(NodeAddress::toString)
                         .collect(Collectors.joining(", "))
-                    + ". Keys that are often read from replicas may be evicted first.",
-                "Read cache entries from the master (readFrom masterPreferred). Other reads"
-                    + " can stay on the replicas."));
+                    + " by other clients, older releases or clients with touchKeys off. Keys that"
+                    + " they often read there may be evicted first.",
+                "Have those clients read cache entries from the master (readFrom masterPreferred)."
+                    + " If there are none, ignore this finding, because this release reports its reads with TOUCH."));
   }
 }

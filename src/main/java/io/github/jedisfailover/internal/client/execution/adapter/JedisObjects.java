@@ -70,6 +70,9 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       throw e;
     }
     made.fallbackUntil = context.clock().nanos() + (isFirstChoice(made) ? 0 : FALLBACK_NANOS);
+    if (node.isReplica()) {
+      context.touches().watch(made.connection);
+    }
     return made;
   }
 

@@ -144,6 +144,7 @@ final class BatchCall {
       if (attempt.hasErrors() && pending.stream().anyMatch(c -> isForMaster(lane, c))) {
         continue;
       }
+      noteServed(lane, pending.subList(0, attempt.replies()));
       doubt = attempt.doubt();
       if (write != null && isCut(attempt)) {
         WriteOutcome fate = fateAfter(lane, attempt);
@@ -163,6 +164,16 @@ final class BatchCall {
       pending = pending();
     }
     settle(fatal);
+  }
+
+  private void noteServed(Lane lane, List<QueuedCommand<?>> answered) {
+    if (lane.isReplica()) {
+      for (QueuedCommand<?> read : answered) {
+        if (!(read.reply() instanceof JedisDataException)) {
+          context.served(lane, read.command().getArguments(), read.reply(), rounds.start());
+        }
+      }
+    }
   }
 
   private BatchLedger ledger() {

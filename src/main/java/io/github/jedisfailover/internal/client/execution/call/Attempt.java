@@ -68,12 +68,15 @@ public final class Attempt {
     if (mayLeave && ReadTable.of(cost).mayOccupyNode()) {
       lane.pool().longReads().begin(connection, connection);
     }
+    T reply;
     if (patience == 0 || !ReadTable.of(cost).limitsReply()) {
-      return answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
+      reply = answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
+    } else {
+      connection.limit(patience);
+      reply = answer(lane, connection, command, false, null, null);
+      lane.pool().evidence().measured(context.clock().nanos() - start);
     }
-    connection.limit(patience);
-    T reply = answer(lane, connection, command, false, null, null);
-    lane.pool().evidence().measured(context.clock().nanos() - start);
+    context.served(lane, command.getArguments(), reply, start);
     return reply;
   }
 

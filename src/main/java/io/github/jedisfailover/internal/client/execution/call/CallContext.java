@@ -6,13 +6,16 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
 import io.github.jedisfailover.internal.client.execution.durability.CallScope;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.touch.KeyTouches;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import redis.clients.jedis.CommandArguments;
 
 /**
  * What all calls of one client share.
@@ -25,6 +28,7 @@ import java.util.function.Supplier;
  * @param clock for deadlines
  * @param watch notes what becomes of calls
  * @param following told of what is learned from Redis
+ * @param touches is notified of the reads that the master has not served
  * @param writes has callers told of a write what will last
  * @param closed whether the client was closed
  * @param terms of a view, or the client's own
@@ -38,6 +42,7 @@ public record CallContext(
     MonotonicClock clock,
     CallWatch watch,
     CausalReads following,
+    KeyTouches touches,
     DurabilityGuard writes,
     BooleanSupplier closed,
     ViewOptions terms)
@@ -53,11 +58,18 @@ public record CallContext(
     return retries.get();
   }
 
+  /** Notes that a node has run a command without an error. */
+  public void served(Lane lane, CommandArguments command, Object reply, long now) {
+    if (lane.isReplica()) {
+      touches.served(command, reply, now);
+    }
+  }
+
   /** The same for calls that look their candidates up elsewhere. */
   public CallContext with(RouteSource others) {
     return new CallContext(
-        settings, retries, others, topology, trouble, clock, watch, following, writes, closed,
-        terms);
+        settings, retries, others, topology, trouble, clock, watch, following, touches, writes,
+        closed, terms);
   }
 
   /** The same for the calls of a view. */
@@ -71,6 +83,7 @@ public record CallContext(
         clock,
         watch,
         following,
+        touches,
         own.durability() == null ? writes : writes.keeping(own.durability()),
         closed,
         own);

@@ -120,6 +120,7 @@ final class RepeatedCall<T> {
           rounds.deadline().extend(context.clock().nanos() - attemptStart);
         }
         rounds.succeeded(lane);
+        context.served(lane, command.getArguments(), reply, attemptStart);
         return reply;
       } catch (TooStaleException e) {
         last = e;

@@ -58,6 +58,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final CommandObject<T> command;
   private final Kind kind;
   private final SharedCall call;
+  private final long start;
 
   private final @Nullable WaitDecision queued; // Null unless the call fails fast.
   private int replicaMillis;
@@ -71,13 +72,15 @@ final class SharedAttempt<T> implements Exchange<T> {
       SharedConnection shared,
       CommandObject<T> command,
       Kind kind,
-      SharedCall call) {
+      SharedCall call,
+      long start) {
     this.context = context;
     this.session = session;
     this.lane = lane;
     this.shared = shared;
     this.command = command;
     this.call = call;
+    this.start = start;
     this.kind = kind;
     if (kind != Kind.SHORT) {
       call.markCostly();
@@ -162,7 +165,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       call.withdrawIfLate(); // The pause may have ended the lease, and no time is left to await it.
     }
     SharedAttempt<T> attempt =
-        new SharedAttempt<>(context, session, lane, shared, command, kind, call);
+        new SharedAttempt<>(context, session, lane, shared, command, kind, call, start);
 
     if (waitsForReplicas) {
       attempt.replicated = write;
@@ -228,7 +231,9 @@ final class SharedAttempt<T> implements Exchange<T> {
       lane.answered();
       throw new TooStaleException(lane.pool().address());
     }
-    return run(null, null);
+    T reply = run(null, null);
+    context.served(lane, arguments(), reply, start);
+    return reply;
   }
 
   @Override

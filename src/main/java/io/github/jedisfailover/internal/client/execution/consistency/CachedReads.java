@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.touch.KeyTouches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ public final class CachedReads {
 
   private final ClientCache cache;
   private final CausalReads following;
+  private final KeyTouches touches;
   private final @Nullable SessionState session;
   private final MasterSilence master;
   private final Supplier<FailoverConfig> settings;
@@ -47,12 +49,14 @@ public final class CachedReads {
   public CachedReads(
       ClientCache cache,
       CausalReads following,
+      KeyTouches touches,
       @Nullable SessionState session,
       MasterSilence master,
       Supplier<FailoverConfig> settings,
       ReadFrom policy) {
     this.cache = cache;
     this.following = following;
+    this.touches = touches;
     this.session = session;
     this.master = master;
     this.settings = settings;
@@ -83,6 +87,9 @@ public final class CachedReads {
     }
     if (reply != null) {
       following.readFromCache(reply.receivedAt());
+      if (reply.receivedAt() - start <= 0) { // Otherwise the master has just run this read.
+        touches.served(command.getArguments(), reply.outline(), start);
+      }
     }
     return reply;
   }
