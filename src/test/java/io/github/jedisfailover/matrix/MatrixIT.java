@@ -42,6 +42,7 @@ class MatrixIT {
           HA + "testing.ReplicatedRedisIT#aKilledMasterIsReplacedAndHealingBringsItBackAsAReplica",
           HA + "testing.ReplicatedRedisIT#aPlannedSwitchGoesWhereItIsTold",
           HA + "acceptance.reads.RoutingIT#writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas",
+          HA + "acceptance.reads.ReplyParityIT",
           HA + "acceptance.calls.TransactionIT#aTransactionBehavesAsInJedis",
           HA
               + "acceptance.calls.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
@@ -61,6 +62,7 @@ class MatrixIT {
               "acceptance.safety.ManualRoleChangesIT",
               "acceptance.failover.FailoverIT",
               "acceptance.reads.RoutingIT",
+              "acceptance.reads.ReplyParityIT",
               "acceptance.reads.CausalReadsIT",
               "acceptance.cache.CachedRepliesIT",
               "acceptance.cache.CacheConsistencyIT",
