@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
@@ -76,9 +77,11 @@ record SlowReadTrial(
           };
       awaitReplicaReads(run, "strlen", () -> jedis.strlen("absent"));
       if (query == SlowQuery.ZRANGE) {
-        // Reads of collections have shared connections of their own.
-        awaitReplicaReads(run, "hkeys", () -> jedis.hkeys("absent"));
-        counts.repeatUntilShared(() -> jedis.hkeys("absent"));
+        // Reads of collections have shared connections of their own. The key selects the replica.
+        AtomicInteger keys = new AtomicInteger();
+        Runnable read = () -> jedis.hkeys("absent" + keys.incrementAndGet());
+        awaitReplicaReads(run, "hkeys", read);
+        counts.repeatUntilShared(read);
       }
       if (fastBefore) {
         query.read(jedis, pipelined, 0, 0);

@@ -55,7 +55,7 @@ class OrphanedReplicasIT {
     try (RedisFailoverClient redis = stage.client()) {
       stage.syncReplicas();
       for (int i = 0; i < 4; i++) {
-        redis.hgetAll("hash"); // This connects to both replicas.
+        redis.hlen("hash"); // This connects to both replicas.
       }
       for (RedisNode replica : List.of(stage.one, stage.two)) {
         replica.command("CONFIG", "SET", "masterauth", "wrong");

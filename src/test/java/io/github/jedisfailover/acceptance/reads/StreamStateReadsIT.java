@@ -120,10 +120,9 @@ class StreamStateReadsIT {
 
   @Test
   void aClosedConnectionDoesNotMoveThemToAReplica() {
-    try (RedisFailoverClient redis = client(Map.of())) {
-      FaultStage.warmUp(redis, 1);
-      assertThat(deliveries(redis)).isEqualTo(AT_MASTER);
-      stage.master.command("CLIENT", "KILL", "TYPE", "normal");
+    try (RedisFailoverClient redis = client(Map.of("consistency", "eventual"))) {
+      stage.warmUpTrusted(redis, 1);
+      FaultStage.cutWarm(stage.master);
 
       assertThat(deliveries(redis)).isEqualTo(AT_MASTER);
     }
