@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The key selects the node of a read whose order depends on the server process. */
@@ -57,7 +58,8 @@ class HashOrderIT {
     redis.hkeys(key);
     redis.hvals(key.getBytes(StandardCharsets.UTF_8));
     redis.hgetAll(key);
-    redis.sendCommand(() -> "hvals".getBytes(StandardCharsets.UTF_8), key);
+    redis.executeCommand(
+        new CommandArguments(() -> "hvals".getBytes(StandardCharsets.UTF_8)).add(key));
   }
 
   @Test

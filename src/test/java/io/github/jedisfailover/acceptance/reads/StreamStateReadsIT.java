@@ -26,6 +26,7 @@ import org.springframework.data.domain.Range;
 import org.springframework.data.redis.core.StreamOperations;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.StreamEntryID;
@@ -80,8 +81,8 @@ class StreamStateReadsIT {
             reader.xinfoStreamFull("s");
             reader.xinfoGroups("s");
             reader.xinfoConsumers2("s", "g");
-            reader.sendCommand(() -> "xpending".getBytes(StandardCharsets.UTF_8), "s", "g");
-            reader.sendCommand(() -> "xinfo".getBytes(StandardCharsets.UTF_8), "groups", "s");
+            reader.executeCommand(raw("xpending").add("s").add("g"));
+            reader.executeCommand(raw("xinfo").add("groups").add("s"));
           }
         }
       }
@@ -196,6 +197,10 @@ class StreamStateReadsIT {
       assertThat(replica.info("commandstats").keySet())
           .noneMatch(name -> name.contains("xpending") || name.contains("xinfo"));
     }
+  }
+
+  private static CommandArguments raw(String name) {
+    return new CommandArguments(() -> name.getBytes(StandardCharsets.UTF_8));
   }
 
   private static long deliveries(UnifiedJedis redis) {
