@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.FailoverSession;
@@ -14,7 +15,10 @@ import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.TlsAccess;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -220,6 +225,24 @@ class EvictionIT {
       readUntilTouched(redis, "later", stage.master);
       assertThat(accesses(stage.master, "cached")).isEqualTo(6);
       assertThat(connections("touch")).singleElement().asString().contains(" flags=N ");
+    }
+  }
+
+  @Test
+  void aSingleServerWithTlsIsTouchedForHitsOfTheCache(@TempDir Path directory) {
+    assumeTrue(TlsAccess.missing().isEmpty(), TlsAccess.missing());
+    TlsAccess tls = TlsAccess.create(directory, "ip:127.0.0.1");
+    try (RedisServers servers = RedisServers.open(tls)) {
+      RedisNode node = servers.start("--maxmemory", "1gb", "--maxmemory-policy", "volatile-lru");
+      node.command("SET", "key", "v");
+      try (RedisFailoverClient redis =
+          RedisFailoverClient.builder()
+              .nodes(node.address())
+              .clientConfig(tls.client().build())
+              .settings(Map.of("preset", "standard", "cache.enabled", "true"))
+              .build()) {
+        readUntilTouched(redis, "key", node);
+      }
     }
   }
 

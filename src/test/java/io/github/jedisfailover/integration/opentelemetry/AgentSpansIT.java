@@ -48,6 +48,8 @@ class AgentSpansIT {
       RedisNode master = group.master();
       master.command("SET", "text", "no number");
       master.command("SETRANGE", "large", "2000000", "end");
+      master.command("CONFIG", "SET", "maxmemory", "1gb");
+      master.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
 
       List<Span> spans = run(group, oldest);
 
@@ -108,6 +110,7 @@ class AgentSpansIT {
       RedisNode replica = group.replicas().get(0);
       long heartbeats = replica.calls("publish");
       await().until(() -> !process.isAlive() || replica.calls("publish") > heartbeats + 3);
+      await().until(() -> !process.isAlive() || group.master().calls("touch") > 0);
       process.getOutputStream().close();
       await().until(() -> !process.isAlive());
       assertThat(process.exitValue()).as(Files.readString(output)).isZero();
