@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
@@ -225,6 +226,19 @@ class LastChoiceReadsIT {
 
       Future<Object> read = stage.callers.submit(() -> script(redis));
       assertThat(Waits.resultOf(read)).isEqualTo(MASTER);
+    }
+  }
+
+  @Test
+  void aSubscriptionThatReceivesNothingLeavesIt() {
+    source.avoid(healthy);
+    try (RedisFailoverClient redis =
+        client(ReadFrom.REPLICA, Map.of("subscribeByReadFrom", "true", "socketTimeout", "700ms"))) {
+      stage.callers.submit(() -> redis.subscribe(new JedisPubSub() {}, "news"));
+      await().until(() -> avoided.command("PUBLISH", "news", "text").equals(1L));
+
+      source.avoid(avoided);
+      await().until(() -> healthy.command("PUBLISH", "news", "text").equals(1L));
     }
   }
 
