@@ -4,10 +4,8 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +33,6 @@ final class TouchedKeys {
     SCRIPT,
     STREAMS
   }
-
-  private static final Set<Layout> AMONG_OTHER_ARGUMENTS =
-      EnumSet.of(Layout.SECOND, Layout.ALL_BUT_LAST, Layout.COUNTED, Layout.SCRIPT, Layout.STREAMS);
 
   private static final Layout[] BY_ORDINAL =
       Arrays.stream(Command.values())
@@ -89,10 +84,21 @@ final class TouchedKeys {
   static void forEach(CommandArguments read, @Nullable Object reply, Consumer<byte[]> action) {
     Layout layout =
         read.getCommand() instanceof Command known ? BY_ORDINAL[known.ordinal()] : layoutOf(read);
-    int arguments = read.size() - 1;
-    if (AMONG_OTHER_ARGUMENTS.contains(layout) && read.getKeys().size() == arguments) {
-      layout = Layout.ALL; // A borrowed connection keeps only the keys of a long pipeline.
+    if (layout == Layout.FIRST || layout == Layout.FIRST_IF_FOUND && reply != null) {
+      if (read.size() > 1) { // This path is short enough to be inlined into a hit of the cache.
+        action.accept(CommandNames.at(read, 1).getRaw());
+      }
+    } else if (layout != Layout.NONE && layout != Layout.FIRST_IF_FOUND) {
+      forEach(read, layout, reply, action);
     }
+  }
+
+  private static void forEach(
+      CommandArguments read, Layout usual, @Nullable Object reply, Consumer<byte[]> action) {
+    int arguments = read.size() - 1;
+    // A borrowed connection keeps only the keys of a long pipeline's commands.
+    boolean onlyKeys = usual != Layout.ALL_THAT_WERE_FOUND && read.getKeys().size() == arguments;
+    Layout layout = onlyKeys ? Layout.ALL : usual;
     int first =
         switch (layout) {
           case SECOND, COUNTED -> 2;
@@ -102,14 +108,12 @@ final class TouchedKeys {
         };
     int count =
         switch (layout) {
-          case NONE -> 0;
-          case FIRST, SECOND -> 1;
-          case FIRST_IF_FOUND -> reply == null ? 0 : 1;
           case FIRST_TWO -> 2;
           case ALL, ALL_THAT_WERE_FOUND -> arguments;
           case ALL_BUT_LAST -> arguments - 1;
           case COUNTED, SCRIPT -> number(read, first - 1);
           case STREAMS -> (read.size() - first) / 2;
+          default -> 1;
         };
     Iterator<?> values =
         layout == Layout.ALL_THAT_WERE_FOUND && reply instanceof List<?> list
