@@ -24,7 +24,7 @@ public final class TouchCost {
   private static final String VALUE = "v".repeat(100);
 
   /** The last batch of a turn is sent within this time. */
-  private static final int LAST_BATCH_MILLIS = 300;
+  private static final int LAST_BATCH_MILLIS = 550;
 
   /** A single hit of the cache is too short for {@link Crowd} to count. */
   private static final int HITS_PER_CALL = 100;
@@ -77,7 +77,7 @@ public final class TouchCost {
           "%s %s, %s, %d threads; medians of the rounds, ratios with a 95 %% interval%n",
           servers.binary().serverName(), servers.binary().version(), policy, threads);
       for (String name : options.list("--workloads", "thousand,million,cached")) {
-        bench.run(Workload.valueOf(name.toUpperCase(Locale.ROOT)), options.number("--rounds", 12));
+        bench.run(Workload.valueOf(name.toUpperCase(Locale.ROOT)), options.number("--rounds", 11));
       }
     }
   }

@@ -31,7 +31,6 @@ import redis.clients.jedis.exceptions.JedisException;
 public final class KeyTouches implements AutoCloseable {
   private static final Log log = Log.of(KeyTouches.class);
 
-  private static final long BATCH_MILLIS = 250;
   private static final long CHECK_NANOS = 10_000_000_000L;
   private static final long FIRST_BACKOFF_NANOS = 500_000_000L;
   private static final int TIMEOUT_MILLIS = 2_000;
@@ -159,9 +158,11 @@ public final class KeyTouches implements AutoCloseable {
   /** Returns whether there were keys, and the same master is now due for a check. */
   private boolean sendUntilNextCheck(KeptConnection link, Eviction eviction) {
     boolean sent = false;
-    while (DaemonThreads.pause(BATCH_MILLIS) && master != null && master == checked) {
-      List<CommandArguments> commands = TouchBatch.commands(pending.drain(), eviction, database);
-      for (CommandArguments command : commands) {
+    long pause = TouchBatch.pauseMillis(0);
+    while (DaemonThreads.pause(pause) && master != null && master == checked) {
+      List<PendingKeys.Key> keys = pending.drain();
+      pause = TouchBatch.pauseMillis(keys.size());
+      for (CommandArguments command : TouchBatch.commands(keys, eviction, database)) {
         link.ask(open -> open.executeCommand(command));
         sent = true;
         backoffNanos = FIRST_BACKOFF_NANOS;

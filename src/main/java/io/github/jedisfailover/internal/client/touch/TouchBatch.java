@@ -21,7 +21,15 @@ final class TouchBatch {
   /** A command fits into the socket's buffer, so that a frozen master cannot block the write. */
   static final int BYTES_PER_COMMAND = 32 << 10;
 
+  private static final long MIN_PAUSE_MILLIS = 250;
+  private static final int KEYS_PER_SECOND = 1 << 15;
+
   private TouchBatch() {}
+
+  /** Returns the time until the next batch, after one with this many different keys. */
+  static long pauseMillis(int keys) {
+    return Math.max(MIN_PAUSE_MILLIS, 1_000L * keys / KEYS_PER_SECOND);
+  }
 
   /**
    * Returns the commands for a connection that uses this database before and after them.

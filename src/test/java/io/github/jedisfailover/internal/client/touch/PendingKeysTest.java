@@ -73,6 +73,12 @@ class PendingKeysTest {
     assertThat(batch(eviction)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 250", "8192, 250", "16384, 500"})
+  void aLargeBatchDelaysTheNext(int keys, long millis) {
+    assertThat(TouchBatch.pauseMillis(keys)).isEqualTo(millis);
+  }
+
   @Test
   void theCallerMayReuseItsArray() {
     byte[] name = {'a'};
