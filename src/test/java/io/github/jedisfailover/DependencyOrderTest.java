@@ -123,7 +123,10 @@ class DependencyOrderTest {
     }
   }
 
-  /** The core's state is public only because the core has several packages. */
+  /**
+   * The core's state is public only because the core has several packages. Surveys apply two of its
+   * rules, which do not use that state.
+   */
   @Test
   void onlyTheCoreUsesItsStateAndRules() {
     String core = INTERNAL + "monitor.core";
@@ -134,7 +137,10 @@ class DependencyOrderTest {
         .dependOnClassesThat(
             resideInAPackage(core + "..")
                 .and(not(resideInAnyPackage(core + ".message", core + ".settings")))
-                .and(not(nameMatching(".*\\.(SentinelCore|CoreWarmUp|BootRule)(\\$.*)?"))))
+                .and(
+                    not(
+                        nameMatching(
+                            ".*\\.(SentinelCore|CoreWarmUp|BootRule|ReplicaSigns)(\\$.*)?"))))
         .check(OURS);
   }
 

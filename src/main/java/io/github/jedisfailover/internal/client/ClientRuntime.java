@@ -47,6 +47,7 @@ import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -291,10 +292,7 @@ public final class ClientRuntime implements AutoCloseable {
   private void changed(TopologySnapshot before, TopologySnapshot after) {
     after.master().ifPresent(master -> following.use(master.address()));
     Set<NodeAddress> avoided =
-        source instanceof BuiltInSource ours
-            ? Set.copyOf(ours.avoidedReplicas().keySet())
-            : Set.of();
-    routes.avoid(avoided);
+        routes.avoid(source instanceof BuiltInSource ours ? ours.avoidedReplicas() : Map.of());
     probes.apply(after, avoided); // first: what follows may write to a new master
     pools.use(source.masterProcess());
     if (!addressOf(before).equals(addressOf(after))) {

@@ -3,19 +3,24 @@ package io.github.jedisfailover.acceptance.reads;
 import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.awaitReplicas;
 import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +75,42 @@ class AvoidedReplicasIT {
     stage.awaitFault(paused.address(), STALLED, "CLIENT PAUSE");
     paused.command("CLIENT", "UNPAUSE");
     await().until(() -> share(client, paused.address()) > 0);
+  }
+
+  @Test
+  @NeedsRedis7("EVAL_RO")
+  void aStallByTheClientsOwnSlowReadsMovesNoSuchReadToTheMaster() throws Exception {
+    RedisGroup group = stage.group();
+    RedisNode master = group.master();
+    List<RedisNode> replicas = group.replicas();
+    Map<String, ?> patient = Map.of("socketTimeout", "60s", "callTimeout", "60s");
+    RedisFailoverClient client = stage.electing("leader", patient, group.addresses());
+    awaitReplicas(client, 2);
+    try (Callers callers = new Callers()) {
+      for (RedisNode replica : replicas) {
+        replica.command("CONFIG", "SET", "busy-reply-threshold", "500");
+      }
+      for (int busy = 1; busy <= replicas.size(); busy++) {
+        callers.submit(() -> client.evalReadonly("while true do end", List.of(), List.of()));
+        long expected = busy;
+        await()
+            .until(() -> replicas.stream().filter(AvoidedReplicasIT::isBusy).count() == expected);
+      }
+      master.command("SET", "token", "valid");
+      await().untilAsserted(() -> assertThat(stage.avoidances()).hasSize(2));
+
+      Future<Object> next =
+          callers.submit(() -> client.evalReadonly("return 1", List.of(), List.of()));
+      callers.stayBlocked(next);
+      assertThat(master.calls("eval_ro")).isZero();
+      replicas.forEach(replica -> replica.command("SCRIPT", "KILL"));
+      assertThat(Waits.resultOf(next)).isEqualTo(1L);
+    }
+  }
+
+  private static boolean isBusy(RedisNode node) {
+    Throwable failure = catchThrowable(() -> node.command("PING"));
+    return failure != null && failure.getMessage().contains("BUSY");
   }
 
   @ParameterizedTest

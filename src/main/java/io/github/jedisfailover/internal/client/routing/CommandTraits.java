@@ -84,10 +84,11 @@ public final class CommandTraits {
         "_FT.* SEARCH.CLUSTER* TIMESERIES.*"),
 
     /**
-     * The reply contains delivery counts or idle times, whose changes Redis does not replicate. A
-     * replica serves the read only if the master does not respond, or the policy excludes it.
+     * The reply contains delivery counts, idle times or vectors, whose changes Redis does not
+     * replicate. A replica serves the read only if the master does not respond, or the policy
+     * excludes it.
      */
-    UNREPLICATED_READ(Match.NAME, "XPENDING XINFO"),
+    UNREPLICATED_READ(Match.NAME, "XPENDING XINFO VEMB VGETATTR"),
 
     /** The reply is in the order of a hash table, whose seed differs between server processes. */
     HASH_ORDERED_READ(Match.NAME, "HGETALL HKEYS HVALS SMEMBERS SINTER SUNION SDIFF KEYS DUMP"),

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.route;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.NodePools;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The route table in force. Written under the hub's lock, read without any. */
 public final class Routes implements RouteSource {
@@ -66,9 +68,22 @@ public final class Routes implements RouteSource {
     singleServer = true;
   }
 
-  /** Makes these replicas the last choice of reads, from the next {@link #apply} on. */
-  public void avoid(Set<NodeAddress> replicas) {
-    avoided = replicas;
+  /**
+   * Makes replicas the last choice of reads, from the next {@link #apply} on, and returns them. A
+   * replica that has stalled because of this client's slow read keeps its place, since the next
+   * such read would otherwise occupy the master.
+   */
+  public Set<NodeAddress> avoid(Map<NodeAddress, AvoidReason> verdicts) {
+    avoided =
+        verdicts.keySet().stream()
+            .filter(node -> verdicts.get(node) != AvoidReason.STALLED || !hasStalledByOwnRead(node))
+            .collect(Collectors.toUnmodifiableSet());
+    return avoided;
+  }
+
+  private boolean hasStalledByOwnRead(NodeAddress node) {
+    Lane lane = lanes.byNode().get(node);
+    return lane != null && !avoided.contains(node) && lane.pool().longReads().explainStall();
   }
 
   /** Returns the policy by which routes are planned. */

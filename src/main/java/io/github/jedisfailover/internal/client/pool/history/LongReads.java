@@ -17,6 +17,12 @@ public final class LongReads {
   /** A slower read shows nothing about the round-trip time. */
   private static final long LONGEST_ROUND_TRIP_NANOS = 200_000_000;
 
+  /** A shorter read cannot stop replication for long enough that a monitor reports a stall. */
+  private static final long SLOW_NANOS = 3_000_000_000L;
+
+  /** The report of a stall reaches every client within this time. */
+  private static final long REPORT_NANOS = 10_000_000_000L;
+
   private record Read(NodeConnection connection, long start) {}
 
   /** The key is a borrowed connection, or a call on a shared one. */
@@ -24,10 +30,12 @@ public final class LongReads {
 
   private final NodeEvidence evidence;
   private final MonotonicClock clock;
+  private volatile long slowEndedAt;
 
   public LongReads(NodeEvidence evidence, MonotonicClock clock) {
     this.evidence = evidence;
     this.clock = clock;
+    slowEndedAt = clock.nanos() - REPORT_NANOS;
   }
 
   /**
@@ -48,12 +56,25 @@ public final class LongReads {
    */
   public void end(Object key, boolean sent) {
     Read read = reads.remove(key);
-    if (read != null && sent) {
-      long nanos = clock.nanos() - read.start;
-      if (!read.connection.isBroken() && nanos < LONGEST_ROUND_TRIP_NANOS) {
-        evidence.measured(nanos);
-      }
+    if (read == null) {
+      return;
     }
+    long now = clock.nanos();
+    long nanos = now - read.start;
+    boolean broken = read.connection.isBroken();
+    if (nanos >= (broken ? LONGEST_ROUND_TRIP_NANOS : SLOW_NANOS)) {
+      slowEndedAt = now; // After a timeout, the read may still run.
+    } else if (sent && !broken && nanos < LONGEST_ROUND_TRIP_NANOS) {
+      evidence.measured(nanos);
+    }
+  }
+
+  /** Whether a slow read of this client may be the cause of a stall that is reported now. */
+  public boolean explainStall() {
+    long now = clock.nanos();
+    return evidence.hasAbandonedRead()
+        || reads.values().stream().anyMatch(read -> now - read.start >= SLOW_NANOS)
+        || now - slowEndedAt < REPORT_NANOS;
   }
 
   public boolean areInFlight() {
