@@ -12,12 +12,14 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
+import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.topology.MasterProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
@@ -325,6 +328,52 @@ class EvictionIT {
 
   private boolean hasDenied(String rule) {
     return stage.master.command("ACL", "LOG").toString().contains(rule.substring(1));
+  }
+
+  @Test
+  void aPooledJedisCountsAReadThatReturnsNilButNoDeniedOne() {
+    stage.master.command("HSET", "app:blocked", "mallory", "yes");
+    store("secret");
+    JedisClientConfig login =
+        DefaultJedisClientConfig.builder().user("app").password(password).build();
+    try (JedisFailoverPool pool =
+            stage.pool(b -> b.readFrom(ReadFrom.REPLICA).clientConfig(login));
+        Jedis jedis = pool.getResource()) {
+      assertThatThrownBy(() -> jedis.strlen("secret"))
+          .isInstanceOf(JedisAccessControlException.class);
+      assertThat(jedis.hget("app:blocked", "alice")).isNull();
+      awaitAccesses(1, "app:blocked");
+    }
+  }
+
+  @Test
+  void aServerThatTheMonitorsHaveNotAcceptedGetsNoKeys() {
+    store("key");
+    stage.source.judge(MasterProcess.of("f".repeat(40)));
+    try (RedisFailoverClient redis = client(b -> b.readFrom(ReadFrom.REPLICA))) {
+      long before = stage.master.calls("touch");
+      assertThat(
+              Stage.holds(
+                  Duration.ofSeconds(2),
+                  () -> redis.get("key") != null && stage.master.calls("touch") == before))
+          .isTrue();
+      stage.source.judge(MasterProcess.of(stage.master.info("server").get("run_id")));
+      readUntilTouched(redis, "key", stage.master);
+    }
+  }
+
+  @Test
+  void anIdleConnectionThatTheServerHasClosedLosesNoKey() {
+    store("first", "second");
+    try (RedisFailoverClient redis = client(b -> b.readFrom(ReadFrom.REPLICA))) {
+      redis.get("first");
+      awaitAccesses(1, "first");
+      stage.master.command("CONFIG", "SET", "timeout", "1");
+      await().until(() -> connections("touch").isEmpty());
+      stage.master.command("CONFIG", "SET", "timeout", "0");
+      redis.get("second");
+      awaitAccesses(1, "second");
+    }
   }
 
   @Test

@@ -26,13 +26,14 @@ final class BorrowerReads implements CommandListener {
   /** A borrower that has sent {@code AUTH} or {@code CLIENT NO-TOUCH}, for example, is ignored. */
   @Override
   public void ended(CommandArguments command, @Nullable Object reply) {
-    if (reply == null) {
-      return;
-    }
     if (connection.leftovers().hasSelected() && "SELECT".equals(CommandNames.name(command))) {
       database = TouchedKeys.number(command, 1);
     } else if (!connection.leftovers().isDirty()) {
       touches.served(database, command, reply, clock.nanos());
     }
   }
+
+  /** One key that the user may not read would fail the whole batch. */
+  @Override
+  public void failed(CommandArguments command) {}
 }

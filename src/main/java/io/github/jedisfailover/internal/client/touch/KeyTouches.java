@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -18,6 +19,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -139,7 +141,7 @@ public final class KeyTouches implements AutoCloseable {
         Eviction eviction = link.ask(KeyTouches::eviction);
         nextCheck = clock.nanos() + CHECK_NANOS;
         records = eviction != Eviction.IGNORES_READS;
-        needed = records && sendUntilNextCheck(link, eviction);
+        needed = records && sendUntilNextCheck(current, link, eviction);
       }
     } catch (JedisException e) {
       failed(current, e);
@@ -156,12 +158,18 @@ public final class KeyTouches implements AutoCloseable {
   }
 
   /** Returns whether there were keys, and the same master is now due for a check. */
-  private boolean sendUntilNextCheck(KeptConnection link, Eviction eviction) {
+  private boolean sendUntilNextCheck(NodePool current, KeptConnection link, Eviction eviction) {
     boolean sent = false;
+    String runId = null; // It is read again after each period without keys.
     long pause = TouchBatch.pauseMillis(0);
-    while (DaemonThreads.pause(pause) && master != null && master == checked) {
+    while (DaemonThreads.pause(pause) && current.equals(master)) {
       List<PendingKeys.Key> keys = pending.drain();
       pause = TouchBatch.pauseMillis(keys.size());
+      runId = keys.isEmpty() ? null : runId == null ? runId(link) : runId;
+      if (runId != null && !current.admits(runId)) {
+        // Another group's server may have the master's address, and keys can be secrets.
+        throw new JedisConnectionException("The monitors have not accepted this server");
+      }
       for (CommandArguments command : TouchBatch.commands(keys, eviction, database)) {
         link.ask(open -> open.executeCommand(command));
         sent = true;
@@ -172,6 +180,17 @@ public final class KeyTouches implements AutoCloseable {
       }
     }
     return false;
+  }
+
+  /** Reconnects once, because the server may have closed the idle connection. */
+  private static String runId(KeptConnection link) {
+    Function<Connection, String> query =
+        open -> NodeInfo.parse(Connections.ask(open, Command.INFO, "server")).runId();
+    try {
+      return link.ask(query);
+    } catch (JedisConnectionException e) {
+      return link.ask(query);
+    }
   }
 
   private void failed(NodePool current, JedisException failure) {
@@ -187,9 +206,9 @@ public final class KeyTouches implements AutoCloseable {
     if (!warned) {
       warned = true;
       log.warn(
-          "[{}] master {} rejects INFO or TOUCH ({}), so LRU or LFU eviction would not see the"
-              + " reads that replicas and the cache serve. Grant +info +touch to the Redis user, or"
-              + " set touchKeys to false",
+          "[{}] master {} rejects INFO or TOUCH ({}). If it uses LRU or LFU eviction, that does not"
+              + " see the reads that replicas and the cache serve. Enable both commands for the Redis"
+              + " user, with all its keys in one ACL rule, or set touchKeys to false",
           threads.owner(),
           current.address(),
           error == ServerError.NOPERM ? "NOPERM" : "unknown command"); // The reply may name a key.

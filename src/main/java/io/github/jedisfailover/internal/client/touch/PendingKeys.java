@@ -28,6 +28,7 @@ final class PendingKeys {
   static final int LONG_KEYS_BYTES = 2 << 20;
 
   private static final int PROBES = 8;
+  private static final int FNV_PRIME = 0x01000193;
   private static final int GOLDEN_RATIO = 0x9E3779B9;
 
   private final AtomicReferenceArray<@Nullable Key> slots = new AtomicReferenceArray<>(SLOTS);
@@ -94,7 +95,10 @@ final class PendingKeys {
   }
 
   private int hash(int database, byte[] name) {
-    int hash = (Arrays.hashCode(name) ^ salt.get()) * GOLDEN_RATIO + database;
+    int hash = salt.get() + database;
+    for (byte b : name) {
+      hash = (hash ^ b) * FNV_PRIME;
+    }
     hash = (hash ^ hash >>> 16) * GOLDEN_RATIO;
     return hash ^ hash >>> 16;
   }

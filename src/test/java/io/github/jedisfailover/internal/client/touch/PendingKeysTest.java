@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.client.touch.PendingKeys.Key;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -155,5 +156,17 @@ class PendingKeysTest {
 
   private static int bytes(List<String> keys) {
     return keys.stream().mapToInt(String::length).sum();
+  }
+
+  @Test
+  void noBinaryKeyLosesInEveryBatch() {
+    Set<Long> seen = new HashSet<>();
+    for (int batch = 0; batch < 5; batch++) {
+      for (long id = 0; id < 8_000; id++) {
+        pending.add(0, ByteBuffer.allocate(Long.BYTES).putLong(id).array());
+      }
+      pending.drain().forEach(key -> seen.add(ByteBuffer.wrap(key.name).getLong()));
+    }
+    assertThat(seen.size()).isEqualTo(8_000);
   }
 }

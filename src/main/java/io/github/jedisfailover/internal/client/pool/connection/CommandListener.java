@@ -17,10 +17,14 @@ public interface CommandListener {
   /**
    * Reports the end of a command.
    *
-   * @param reply the raw reply; null after an error or without a reply, although the command may
-   *     have run
+   * @param reply the raw reply; null for nil, and by default after {@link #failed}
    */
   void ended(CommandArguments command, @Nullable Object reply);
+
+  /** Reports a command with an error or without a reply, although it may have run. */
+  default void failed(CommandArguments command) {
+    ended(command, null);
+  }
 
   /** Reports a Pub/Sub message or another reply without a command. */
   default void messageReceived() {}

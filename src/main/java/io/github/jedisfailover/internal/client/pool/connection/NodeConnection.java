@@ -371,7 +371,7 @@ public final class NodeConnection extends Connection {
       return reply;
     } catch (JedisDataException e) {
       if (transcript != null) {
-        transcript.answered(null);
+        transcript.rejected();
       }
 
       throw e;

@@ -23,6 +23,9 @@ final class PendingCommands {
   /** Replies are reported in groups of this size, while the server works on the later commands. */
   private static final int GROUP = 64;
 
+  /** Takes the place of an error among the replies. */
+  private static final Object ERROR = new Object();
+
   private final CommandListener listener;
   private Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
@@ -90,7 +93,12 @@ final class PendingCommands {
     return keys;
   }
 
-  /** Takes the next reply, which is null for an error. */
+  /** Takes an error as the next reply. */
+  void rejected() {
+    answered(ERROR);
+  }
+
+  /** Takes the next reply. */
   void answered(@Nullable Object reply) {
     if (unreported != null) {
       unreported.add(reply);
@@ -127,13 +135,15 @@ final class PendingCommands {
     if (command == null) {
       listener.messageReceived();
     } else if (command.getCommand() == Command.MULTI) {
-      inMulti = reply != null;
+      inMulti = reply != ERROR;
     } else if (inMulti && command.getCommand() == Command.DISCARD) {
       endOfMulti();
     } else if (inMulti && command.getCommand() == Command.EXEC) {
       executed(reply);
     } else if (inMulti) {
       queued.add(command);
+    } else if (reply == ERROR) {
+      to.failed(command);
     } else {
       to.ended(command, reply);
     }
@@ -142,7 +152,11 @@ final class PendingCommands {
   private void executed(@Nullable Object reply) {
     List<?> replies = reply instanceof List<?> all ? all : List.of();
     for (int i = 0; i < queued.size(); i++) {
-      listener.ended(queued.get(i), i < replies.size() ? replies.get(i) : null);
+      if (i < replies.size()) {
+        listener.ended(queued.get(i), replies.get(i));
+      } else {
+        listener.failed(queued.get(i));
+      }
     }
     endOfMulti();
   }
@@ -156,11 +170,11 @@ final class PendingCommands {
   void broken() {
     reportGroup();
     for (CommandArguments command : queued) {
-      listener.ended(command, null);
+      listener.failed(command);
     }
     endOfMulti();
     while (!sent.isEmpty()) {
-      listener.ended(sent.poll(), null);
+      listener.failed(sent.poll());
     }
   }
 }
