@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.settings.StandaloneMarker;
 import io.github.jedisfailover.internal.base.startup.RehearsalGate;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.View;
 import io.github.jedisfailover.internal.client.execution.Views;
@@ -49,7 +50,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
@@ -291,9 +291,10 @@ public final class ClientRuntime implements AutoCloseable {
   /** Under the hub's lock: no I/O, no waiting, no thread started, nothing of the application's. */
   private void changed(TopologySnapshot before, TopologySnapshot after) {
     after.master().ifPresent(master -> following.use(master.address()));
-    Set<NodeAddress> avoided =
-        routes.avoid(source instanceof BuiltInSource ours ? ours.avoidedReplicas() : Map.of());
-    probes.apply(after, avoided); // first: what follows may write to a new master
+    Map<NodeAddress, AvoidReason> avoided =
+        source instanceof BuiltInSource ours ? ours.avoidedReplicas() : Map.of();
+    routes.avoid(avoided);
+    probes.apply(after, avoided.keySet()); // first: what follows may write to a new master
     pools.use(source.masterProcess());
     if (!addressOf(before).equals(addressOf(after))) {
       observation.calls().masterChanges(routes.master());

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 
@@ -62,6 +63,10 @@ final class AvoidanceStage implements AutoCloseable {
       add(builder("observer", group.addresses()).monitor(started.observer()));
     }
     clients.forEach(client -> awaitReplicas(client, replicas));
+  }
+
+  LocalMonitors voters() {
+    return Objects.requireNonNull(voters);
   }
 
   RedisFailoverClient electing(String name, Map<String, ?> settings, NodeAddress... nodes) {

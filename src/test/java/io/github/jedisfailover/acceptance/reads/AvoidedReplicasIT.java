@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.program.cli.Printed;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -83,6 +87,8 @@ class AvoidedReplicasIT {
     RedisGroup group = stage.group();
     RedisNode master = group.master();
     List<RedisNode> replicas = group.replicas();
+    master.command("SET", "token", "old");
+    await().until(() -> !master.info("replication").toString().contains(",offset=0,"));
     Map<String, ?> patient = Map.of("socketTimeout", "60s", "callTimeout", "60s");
     RedisFailoverClient client = stage.electing("leader", patient, group.addresses());
     awaitReplicas(client, 2);
@@ -106,6 +112,31 @@ class AvoidedReplicasIT {
       replicas.forEach(replica -> replica.command("SCRIPT", "KILL"));
       assertThat(Waits.resultOf(next)).isEqualTo(1L);
     }
+  }
+
+  @Test
+  @NeedsRedis7("EVAL_RO")
+  void aSlowReadExcusesARealStallOnlyForAWhileAndNeverForQuickReads() {
+    RedisGroup group = stage.group();
+    RedisNode master = group.master();
+    RedisNode paused = group.nodes().get(2);
+    RedisFailoverClient client =
+        stage.electing("leader", Map.of("socketTimeout", "500ms"), group.addresses());
+    awaitReplicas(client, 2);
+    paused.command("CONFIG", "SET", "busy-reply-threshold", "1000");
+    FailoverView there = client.reading(ReadFrom.REPLICA.near("paused", paused.address()::equals));
+    String endless =
+        "while ARGV[1] == redis.call('INFO', 'server'):match('tcp_port:(%d+)') do end return 1";
+    there.evalReadonly(endless, List.of(), List.of("" + paused.port()));
+    await().until(() -> isBusy(paused));
+    paused.command("SCRIPT", "KILL");
+    await().until(() -> !isBusy(paused));
+    paused.command("CLIENT", "PAUSE", "600000", "WRITE");
+    master.command("HSET", "hash", "field", "value");
+
+    stage.awaitFault(paused.address(), STALLED);
+    group.nodes().get(1).kill();
+    await().until(() -> !client.hgetAll("hash").isEmpty());
   }
 
   private static boolean isBusy(RedisNode node) {
@@ -140,6 +171,12 @@ class AvoidedReplicasIT {
     awaitReplicas(first, 2);
     group.master().command("EVAL", "redis.call('SELECT', 5) redis.call('SET', 'k', 'v')", "0");
     stage.awaitFault(diverged, DIVERGED);
+    for (int i = 0; i < 5; i++) {
+      try (RedisFailoverClient fresh = stage.electing("fresh", Map.of(), group.addresses())) {
+        stage.clients.remove(fresh);
+        assertThat(share(fresh, diverged)).as("the first reads of a new client").isZero();
+      }
+    }
     RedisFailoverClient second = stage.electing("second", Map.of(), group.addresses());
     stage.awaitFault(diverged, DIVERGED);
     stage.clients.remove(first);
@@ -155,6 +192,43 @@ class AvoidedReplicasIT {
 
     stage.awaitFault(diverged, DIVERGED);
     assertThat(stage.returns()).isEmpty();
+  }
+
+  /** The leader reads a replica's counter only every 10 s. */
+  @Test
+  void anErrorJustBeforeAChangeOfTheLeaderIsNotMissed() {
+    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
+    RedisNode diverged = group.nodes().get(2);
+    RedisFailoverClient first = stage.electing("first", Map.of(), group.addresses());
+    awaitReplicas(first, 2);
+    RedisFailoverClient second = stage.electing("second", Map.of(), group.addresses());
+    second.set("page", "old");
+    second.flushDB();
+    await().until(() -> diverged.info("stats").get("unexpected_error_replies").equals("1"));
+    stage.clients.remove(first);
+    first.close();
+    stage.awaitFault(diverged.address(), DIVERGED);
+  }
+
+  @Test
+  void theVerdictOutlastsARollingRestartOfTheVoters() {
+    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
+    RedisNode diverged = group.nodes().get(2);
+    stage.start(ElectionMode.VOTERS, group, 2);
+    stage.clients.get(0).set("page", "old");
+    stage.clients.get(0).flushDB();
+    stage.awaitFault(diverged.address(), DIVERGED);
+    stage.clients.remove(0).close();
+    for (LocalVoter voter : stage.voters().voters()) {
+      voter.stop();
+      voter.start();
+      await()
+          .ignoreExceptions()
+          .until(() -> voter.ask("DOUBTS", LocalMonitors.NAME).toString().contains("diverged"));
+    }
+    stage.awaitFault(diverged.address(), DIVERGED);
+    diverged.command("CONFIG", "RESETSTAT");
+    stage.awaitUse(diverged.address());
   }
 
   @ParameterizedTest

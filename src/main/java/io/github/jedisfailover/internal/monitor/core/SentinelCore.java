@@ -372,6 +372,7 @@ public final class SentinelCore implements MonitorCore {
       members.told(g, in);
     } else if (input instanceof CoreInput.DoubtsTold in) {
       records.onReply(g, in);
+      avoidance.onReply(g, in);
     } else if (input instanceof CoreInput.CopiesTold in) {
       witnesses.onReply(g, in);
     } else if (input instanceof CoreInput.AttachAnswered in) {

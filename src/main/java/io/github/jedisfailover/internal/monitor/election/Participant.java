@@ -322,7 +322,7 @@ public final class Participant {
     if (next.kind() != Kind.REFUSED) {
       follower.admit();
     }
-    if (next.kind() == Kind.WAIT || next.kind() == Kind.STAND && awaitsHeartbeat(survey, order)) {
+    if (next.kind() == Kind.WAIT || awaitsHeartbeat(survey, next, order)) {
       orderAt = context.now() + FOUNDING_POLL_MILLIS;
       follower.surveyIn(FOUNDING_POLL_MILLIS);
       return; // The client waits too, because the other members may know another master.
@@ -351,16 +351,15 @@ public final class Participant {
   }
 
   /**
-   * The command line takes the lead as soon as it has started. It awaits one heartbeat, because no
-   * later leader could learn otherwise that a replica has diverged.
+   * A new client must not read from a replica that the leader avoids. The command line takes the
+   * lead as soon as it has started, and would lose that verdict for all later leaders.
    */
-  private boolean awaitsHeartbeat(Survey survey, @Nullable Order order) {
+  private boolean awaitsHeartbeat(Survey survey, SurveyVerdict next, @Nullable Order order) {
     firstSurveyAt = Math.min(firstSurveyAt, context.now());
-    return order != null
+    return (next.kind() == Kind.STAND || next.kind() == Kind.FOLLOW)
         && !(order instanceof Order.Settle)
-        && !survey.isVacant()
-        && follower.heartbeat().isEmpty()
-        && context.now() - firstSurveyAt < Follower.PATIENCE_MILLIS;
+        && context.now() - firstSurveyAt < Follower.PATIENCE_MILLIS
+        && follower.lacksVerdicts(survey);
   }
 
   /** A client that never leads awaits a heartbeat once, before it looks at the nodes' roles. */

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.wire;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RecordCodec {
   private static final int MAX_MEMBERS = 1_000;
+  private static final String DIVERGED = AvoidReason.DIVERGED.word();
 
   /** The state file separates values by spaces, so a value must be printable and contain none. */
   private static final Predicate<String> STORABLE =
@@ -46,6 +48,10 @@ public final class RecordCodec {
     for (CoreView.Replica replica : group.replicas()) {
       add(words, replica.foreign() ? replica.instance().runId() : "", "foreign");
       add(words, replica.ahead() ? replica.instance().runId() : "", "lacking");
+      if (replica.verdict().equals(DIVERGED)) {
+        NodeAddress address = replica.instance().address();
+        add(words, address.host() + "," + address.port(), DIVERGED);
+      }
     }
     add(words, Long.toString(group.configEpoch()), "epoch");
     add(words, record.replicationId(), "replication-id");
@@ -97,7 +103,13 @@ public final class RecordCodec {
         Epochs.epoch(first(values, "epoch")).orElse(RecordReply.UNKNOWN_EPOCH),
         new GroupRecord(
             first(values, "elected"), first(values, "replication-id"), durable, members),
-        !first(values, "votes").equals("no"));
+        !first(values, "votes").equals("no"),
+        values.getOrDefault(DIVERGED, List.of()).stream()
+            .limit(MAX_MEMBERS)
+            .map(value -> value.split(","))
+            .filter(part -> part.length == 2)
+            .flatMap(part -> Parsed.address(part[0], part[1]).stream())
+            .toList());
   }
 
   private static String first(Map<String, List<String>> values, String label) {

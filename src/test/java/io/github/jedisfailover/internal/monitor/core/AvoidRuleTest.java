@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
@@ -123,6 +125,25 @@ class AvoidRuleTest {
     acknowledged.put(REPLICA_2, -1L);
     write(20);
     assertNeverAvoided();
+  }
+
+  @Test
+  void aReplicaThatLoadsItsSnapshotHasNotStalled() {
+    script.linkDown.put(REPLICA_2, 1L); // Its last reply still shows the link as up.
+    acknowledged.put(REPLICA_2, 0L);
+    write(20, REPLICA_1);
+    assertNeverAvoided();
+  }
+
+  @Test
+  void anotherVotersVerdictCountsUnlessTheCounterIsZero() {
+    script.restarts.put(REPLICA_1, 1);
+    errors.put(REPLICA_1, 1L);
+    script.peersRecord = new RecordReply(0, GroupRecord.NONE, true, List.of(REPLICA_1, REPLICA_2));
+    script.run(21_000);
+    assertThat(avoided()).isEqualTo(Map.of(REPLICA_1, DIVERGED));
+    assertThat(script.all(CoreAction.PublishTopology.class))
+        .noneMatch(t -> t.avoided().containsKey(REPLICA_2));
   }
 
   @Test

@@ -214,6 +214,9 @@ public final class CandidateRounds {
   private CandidateOrder order() {
     if (order == null) {
       order = new CandidateOrder(round, intent, turn);
+      if (read != null && keepsBusyReplicas(context, round, read.table().cost())) {
+        order.keepBusyReplicas();
+      }
       Lane master = guard == null ? null : round.master();
       if (master != null && guard.isMasterFirst()) {
         order.preferMaster(master);
@@ -222,6 +225,15 @@ public final class CandidateRounds {
       }
     }
     return order;
+  }
+
+  /** See {@link CandidateOrder#keepBusyReplicas}. Only these policies put replicas first. */
+  static boolean keepsBusyReplicas(CallContext context, RouteTable<Lane> table, ReadCost cost) {
+    if (cost == ReadCost.QUICK || !CandidateOrder.hasBusyReplica(table)) {
+      return false;
+    }
+    Order order = context.routes().policy().order();
+    return order == Order.REPLICA_PREFERRED || order == Order.REPLICA;
   }
 
   /** Sends a guarded read to the master, or lets it continue without the master. */

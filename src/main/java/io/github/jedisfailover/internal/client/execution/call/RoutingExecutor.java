@@ -156,7 +156,7 @@ public final class RoutingExecutor implements CommandExecutor {
     Lane lane = impatient ? null : table.candidate(intent, turn, 0);
     ReadCost cost = intent == CommandIntent.ANY_NODE ? ReadCost.of(command.getArguments()) : null;
     if (lane == null
-        || needsPing(lane, cost, start)
+        || needsRounds(table, lane, cost, start)
         || needsRoleCheck(command, intent)
         || !lane.admits()) {
       return repeated(command, intent, turn, table, start, null, trace).run();
@@ -189,7 +189,7 @@ public final class RoutingExecutor implements CommandExecutor {
     boolean any = lane != null && guard.needsNoProof(lane, since);
     Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
     ReadCost cost = ReadCost.of(command.getArguments());
-    if (!any && proof == null || needsPing(lane, cost, start) || !lane.admits()) {
+    if (!any && proof == null || needsRounds(table, lane, cost, start) || !lane.admits()) {
       return guarded(command, turn, table, start, trace).run();
     }
     if (trace != null) {
@@ -219,8 +219,11 @@ public final class RoutingExecutor implements CommandExecutor {
     return affinity == KeyAffinity.NONE ? turns.getAndIncrement() : table.turnOf(affinity);
   }
 
-  private static boolean needsPing(Lane lane, ReadCost cost, long now) {
-    return cost != null && ReadLimits.needsPing(ReadTable.of(cost), lane, now);
+  /** Returns whether a read needs a PING first, or may have to wait for a busy replica. */
+  private boolean needsRounds(RouteTable<Lane> table, Lane lane, ReadCost cost, long now) {
+    return cost != null
+        && (ReadLimits.needsPing(ReadTable.of(cost), lane, now)
+            || CandidateRounds.keepsBusyReplicas(context, table, cost));
   }
 
   /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class CandidateOrder {
   private final List<Lane> lanes;
-  private final List<Lane> avoided;
+  private List<Lane> avoided;
   private boolean masterFirst;
 
   /**
@@ -26,6 +26,28 @@ public final class CandidateOrder {
     }
     // A write must not wait for the order of the reads.
     avoided = intent == CommandIntent.ANY_NODE ? table.avoided() : List.of();
+  }
+
+  /** Whether one of the avoided replicas has stalled because of this client's slow read. */
+  public static boolean hasBusyReplica(RouteTable<Lane> table) {
+    return !table.avoided().isEmpty() && table.avoided().stream().anyMatch(CandidateOrder::isBusy);
+  }
+
+  private static boolean isBusy(Lane replica) {
+    return replica.pool().longReads().explainStall();
+  }
+
+  /**
+   * Returns those replicas to their place ahead of the master, which the next slow read would
+   * otherwise occupy too.
+   */
+  public void keepBusyReplicas() {
+    List<Lane> busy = avoided.stream().filter(CandidateOrder::isBusy).toList();
+    avoided = avoided.stream().filter(lane -> !busy.contains(lane)).toList();
+    lanes.removeAll(busy);
+    int ahead =
+        (int) lanes.stream().takeWhile(lane -> lane.isReplica() && !isAvoided(lane)).count();
+    lanes.addAll(ahead, busy);
   }
 
   /** Puts a master that only the read's consistency permits ahead of the avoided replicas. */

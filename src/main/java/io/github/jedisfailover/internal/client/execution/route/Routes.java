@@ -14,14 +14,13 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The route table in force. Written under the hub's lock, read without any. */
 public final class Routes implements RouteSource {
   private final NodePools pools;
   private volatile ReadFrom readFrom;
   private volatile boolean singleServer;
-  private volatile Set<NodeAddress> avoided = Set.of();
+  private volatile Map<NodeAddress, AvoidReason> avoided = Map.of();
   private volatile Lanes lanes = new Lanes(TopologySnapshot.UNKNOWN, Set.of(), Map.of());
   private volatile RouteTable<Lane> table = RouteTable.empty();
 
@@ -68,22 +67,9 @@ public final class Routes implements RouteSource {
     singleServer = true;
   }
 
-  /**
-   * Makes replicas the last choice of reads, from the next {@link #apply} on, and returns them. A
-   * replica that has stalled because of this client's slow read keeps its place, since the next
-   * such read would otherwise occupy the master.
-   */
-  public Set<NodeAddress> avoid(Map<NodeAddress, AvoidReason> verdicts) {
-    avoided =
-        verdicts.keySet().stream()
-            .filter(node -> verdicts.get(node) != AvoidReason.STALLED || !hasStalledByOwnRead(node))
-            .collect(Collectors.toUnmodifiableSet());
-    return avoided;
-  }
-
-  private boolean hasStalledByOwnRead(NodeAddress node) {
-    Lane lane = lanes.byNode().get(node);
-    return lane != null && !avoided.contains(node) && lane.pool().longReads().explainStall();
+  /** Makes these replicas the last choice of reads, from the next {@link #apply} on. */
+  public void avoid(Map<NodeAddress, AvoidReason> replicas) {
+    avoided = replicas;
   }
 
   /** Returns the policy by which routes are planned. */
@@ -103,12 +89,14 @@ public final class Routes implements RouteSource {
       NodePool pool = current.get(node.address());
       if (pool != null && (node.role() == NodeRole.MASTER || node.fitForReads())) {
         next.put(node.address(), lane(node, pool));
+        pool.longReads().stalled(avoided.get(node.address()) == AvoidReason.STALLED);
       }
     }
     Lane former = table.master();
-    lanes = new Lanes(snapshot, avoided, next);
+    lanes = new Lanes(snapshot, avoided.keySet(), next);
     table =
-        RoutePlanner.plan(snapshot, avoided, planned(readFrom), node -> next.get(node.address()));
+        RoutePlanner.plan(
+            snapshot, avoided.keySet(), planned(readFrom), node -> next.get(node.address()));
     if (former != null) {
       former.pool().waiters().wake();
     }

@@ -20,7 +20,7 @@ public final class LongReads {
   /** A shorter read cannot stop replication for long enough that a monitor reports a stall. */
   private static final long SLOW_NANOS = 3_000_000_000L;
 
-  /** The report of a stall reaches every client within this time. */
+  /** The report of a stall, and of its end, reaches every client within this time. */
   private static final long REPORT_NANOS = 10_000_000_000L;
 
   private record Read(NodeConnection connection, long start) {}
@@ -31,6 +31,7 @@ public final class LongReads {
   private final NodeEvidence evidence;
   private final MonotonicClock clock;
   private volatile long slowEndedAt;
+  private volatile boolean stalled;
 
   public LongReads(NodeEvidence evidence, MonotonicClock clock) {
     this.evidence = evidence;
@@ -69,8 +70,16 @@ public final class LongReads {
     }
   }
 
-  /** Whether a slow read of this client may be the cause of a stall that is reported now. */
+  /** Records whether the monitors report the replica as stalled. */
+  public void stalled(boolean reported) {
+    stalled = reported;
+  }
+
+  /** Whether the replica counts as stalled, and a slow read of this client may be the cause. */
   public boolean explainStall() {
+    if (!stalled) {
+      return false;
+    }
     long now = clock.nanos();
     return evidence.hasAbandonedRead()
         || reads.values().stream().anyMatch(read -> now - read.start >= SLOW_NANOS)

@@ -70,6 +70,16 @@ public final class ReplicaSigns {
     reasons.add(reason);
   }
 
+  /** Keeps only the evidence. */
+  public void forgetVerdicts() {
+    reasons.clear();
+  }
+
+  /** Whether the node's last reply as a replica has shown no errors. */
+  public boolean hasNoErrors() {
+    return errors != null && errors.count() == 0;
+  }
+
   /** Takes the node's own reply, whatever its role is. */
   public void read(InfoReport info) {
     long count = info.signs().errorReplies();

@@ -54,6 +54,19 @@ public final class AvoidRule {
     verdicts.forEach((node, reason) -> signs(g, node).inherit(reason));
   }
 
+  /**
+   * Takes another voter's verdicts, which a voter that has started later cannot reach itself. Its
+   * own reading of 0 takes precedence, or the voters would renew each other's outdated verdicts.
+   */
+  public void onReply(Group g, CoreInput.DoubtsTold reply) {
+    for (NodeAddress replica : reply.reply().diverged()) {
+      ReplicaSigns signs = signs(g, g.known(s.names, replica));
+      if (!signs.hasNoErrors()) {
+        signs.inherit(AvoidReason.DIVERGED);
+      }
+    }
+  }
+
   private static ReplicaSigns signs(Group g, NodeAddress node) {
     return g.signs.computeIfAbsent(node, any -> new ReplicaSigns());
   }
@@ -94,7 +107,8 @@ public final class AvoidRule {
 
   /**
    * The master may list a replica under an address that NAT has translated, or may have closed the
-   * link unnoticed. Such a replica is queried for its offset while it is behind.
+   * link unnoticed. One that has never acknowledged may still load its snapshot. Such a replica is
+   * queried for its offset while it is behind.
    */
   private void readProgress(
       Group g, WatchedNode r, Map<NodeAddress, Long> listed, long masterOffset) {
@@ -103,7 +117,7 @@ public final class AvoidRule {
     boolean linked = g.isMasterInUse() && r.member() && r.follows(g.master().address());
     if (!linked || offset != null && offset < 0) {
       signs.awaitLink();
-    } else if (offset != null) {
+    } else if (offset != null && offset > 0) {
       signs.readOffset(true, offset, masterOffset, s.now);
     } else if (r.link.up() && !r.awaitsInfo()) {
       if (s.now - r.infoAt() <= FRESH_MILLIS) {

@@ -66,6 +66,7 @@ public final class Follower {
   private final HeartbeatSubscriptions subscriptions;
   private final LeasePoll lease;
   private final MasterSilence silence = new MasterSilence();
+  private final SurveyAvoidance avoidance = new SurveyAvoidance();
   private final Context context;
   private final NodeAccess access;
   private final OtherManagers managers;
@@ -127,7 +128,12 @@ public final class Follower {
 
   /** The replicas that reads avoid, by their recorded addresses. */
   public Map<NodeAddress, AvoidReason> avoided() {
-    return published.avoided();
+    return avoidance.verdicts(context.now());
+  }
+
+  /** Whether a leader is at work whose first heartbeat may name a replica that reads must avoid. */
+  public boolean lacksVerdicts(Survey ended) {
+    return last == null && !ended.isVacant() && SurveyAvoidance.mayMissVerdict(ended);
   }
 
   /** The last committed record that this participant has seen. */
@@ -278,7 +284,11 @@ public final class Follower {
     managers.succeeded(context.now());
     survey = surveyNeeded ? survey : null;
     surveyAt = context.now() + PATIENCE_MILLIS + spread();
-    Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
+    CoreAction.PublishTopology topology = heartbeat.topology();
+    if (topology != null) {
+      avoidance.heard(topology, context.now());
+      publish(topology);
+    }
     subscriptions.replaceSilent(heartbeat.record());
     if (survey == null && !managers.arePresent(context.now())) {
       readers.retain(lease.isUsed() ? routes(members()) : Set.of());
@@ -376,6 +386,7 @@ public final class Follower {
     survey = null;
     running.conclude(subscriptions, heardAt < running.startedAt() ? null : known);
     silence.answered(running.reports.keySet());
+    avoidance.read(running, context.now());
     surveyedCopies =
         Math.max(
             surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
@@ -426,7 +437,7 @@ public final class Follower {
     topology
         .choose(published, known, managers, heartbeat().isPresent())
         .map(next -> topology.withBusyReplicas(next, published))
-        .map(next -> SurveyAvoidance.add(next, ended, avoided(), heardAt, context.now()))
+        .map(next -> avoidance.addTo(next, context.now()))
         .ifPresent(this::publish);
     if (known == null && !managers.chooseMaster()) {
       noteUseWithoutLeader(

@@ -278,7 +278,7 @@ public final class Survey {
   }
 
   /** Whether no leader is at work. A stale answer is harmless, because the election is safe. */
-  public boolean isVacant() {
+  boolean isVacant() {
     Predicate<NodeReport> isLed =
         node -> context.route(node.address()).filter(led::contains).isPresent();
     List<NodeReport> free = registers().where(node -> node.isValid() && !isLed.test(node));

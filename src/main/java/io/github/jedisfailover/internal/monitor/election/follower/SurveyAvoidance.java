@@ -1,60 +1,97 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
-import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides which replicas reads avoid while no leader reports that. One survey shows a hidden
- * replica and a wrong clock, and the other verdicts continue from the last heartbeat.
+ * Continues the verdicts of the last heartbeat with this participant's own surveys, for the time
+ * without a leader and for its own term. A survey shows a hidden replica and a wrong clock. Two
+ * surveys also show an error that the previous leader had no time to see.
  */
 @NullMarked
 final class SurveyAvoidance {
   /** A survey cannot follow a replica's progress, so a stall is forgotten without a leader. */
   private static final long STALL_MEMORY_MILLIS = 30_000;
 
-  private SurveyAvoidance() {}
+  /** A replica acknowledges once a second. */
+  private static final long SUSPECT_LAG_SECONDS = 3;
 
-  /**
-   * @param before the verdicts that the client has now
-   * @param heardAt when the last heartbeat arrived
-   */
-  static CoreAction.PublishTopology add(
-      CoreAction.PublishTopology topology,
-      Survey survey,
-      Map<NodeAddress, AvoidReason> before,
-      long heardAt,
-      long now) {
-    TopologySnapshot snapshot = topology.snapshot();
-    ReplicaSigns master = new ReplicaSigns();
-    snapshot
-        .master()
-        .filter(NodeView::reachable)
-        .map(node -> survey.reports.get(node.address()))
-        .ifPresent(report -> master.readClock(report.info(), survey.startedAt(), now));
-    Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
-    for (NodeView replica : snapshot.replicas()) {
-      ReplicaSigns signs = new ReplicaSigns();
-      AvoidReason last = before.get(replica.address());
-      if (last != null && (last != AvoidReason.STALLED || now - heardAt < STALL_MEMORY_MILLIS)) {
-        signs.inherit(last);
-      }
-      NodeReport report = survey.reports.get(replica.address());
-      if (report != null) {
-        signs.read(report.info());
-        signs.readClock(report.info(), survey.startedAt(), now);
-        signs.compareClock(master);
-      }
-      signs.verdict().ifPresent(reason -> verdicts.put(replica.address(), reason));
+  private final Map<NodeAddress, ReplicaSigns> signs = new HashMap<>();
+  private long heardAt;
+
+  /** Whether a leader may have a verdict that one survey cannot reach. */
+  static boolean mayMissVerdict(Survey survey) {
+    return survey.reports.values().stream().anyMatch(node -> isSuspect(node.info()));
+  }
+
+  private static boolean isSuspect(InfoReport info) {
+    return info.master()
+        ? NodeInfo.parse(info.raw()).replicas().stream()
+            .anyMatch(r -> "online".equals(r.state()) && r.lagSeconds() >= SUSPECT_LAG_SECONDS)
+        : info.signs().errorReplies() > 0;
+  }
+
+  /** A leader's verdicts replace all others. */
+  void heard(CoreAction.PublishTopology topology, long now) {
+    heardAt = now;
+    signs.values().forEach(ReplicaSigns::forgetVerdicts);
+    topology.avoided().forEach((node, reason) -> signs(node).inherit(reason));
+  }
+
+  private ReplicaSigns signs(NodeAddress node) {
+    return signs.computeIfAbsent(node, any -> new ReplicaSigns());
+  }
+
+  /** Takes a survey that has ended. A clock counts only beside one master. */
+  void read(Survey survey, long now) {
+    signs
+        .entrySet()
+        .removeIf(e -> !survey.reports.containsKey(e.getKey()) && e.getValue().verdict().isEmpty());
+    survey.reports.forEach(
+        (node, report) -> {
+          signs(node).read(report.info());
+          signs(node).readClock(report.info(), survey.startedAt(), now);
+        });
+    List<NodeReport> masters =
+        survey.reports.values().stream().filter(node -> node.info().master()).toList();
+    if (masters.size() == 1) {
+      ReplicaSigns master = signs(masters.get(0).address());
+      survey.reports.keySet().forEach(node -> signs(node).compareClock(master));
     }
+  }
+
+  Map<NodeAddress, AvoidReason> verdicts(long now) {
+    Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
+    signs.forEach(
+        (node, known) ->
+            known
+                .verdict()
+                .filter(why -> why != AvoidReason.STALLED || now - heardAt < STALL_MEMORY_MILLIS)
+                .ifPresent(why -> verdicts.put(node, why)));
+    return verdicts;
+  }
+
+  /** Adds the verdicts about its replicas to a topology that comes from a survey. */
+  CoreAction.PublishTopology addTo(CoreAction.PublishTopology topology, long now) {
+    Map<NodeAddress, AvoidReason> verdicts = verdicts(now);
+    verdicts
+        .keySet()
+        .retainAll(topology.snapshot().replicas().stream().map(NodeView::address).toList());
     return new CoreAction.PublishTopology(
-        topology.masterName(), snapshot, topology.process(), topology.trouble(), verdicts);
+        topology.masterName(),
+        topology.snapshot(),
+        topology.process(),
+        topology.trouble(),
+        verdicts);
   }
 }

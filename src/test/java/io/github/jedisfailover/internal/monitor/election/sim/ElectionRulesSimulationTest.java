@@ -251,11 +251,10 @@ class ElectionRulesSimulationTest {
         3,
         s -> {
           SimClient first = s.startLeader();
-          SimClient second = s.startClient();
-          s.clock.run(500); // A client awaits a heartbeat before it takes the lead for a command.
           s.cut(first, s.node(1));
           first.cut(s.node(2), s.clock.now + 400);
           s.node(2).cut(first, s.clock.now + 400);
+          SimClient second = s.startClient();
           s.cut(second, s.node(0));
           s.switchOver(second, s.node(1));
           s.await("the second client has taken the lead", () -> s.term() == 2);
