@@ -127,14 +127,15 @@ class AvoidedReplicasIT {
     FailoverView there = client.reading(ReadFrom.REPLICA.near("paused", paused.address()::equals));
     String endless =
         "while ARGV[1] == redis.call('INFO', 'server'):match('tcp_port:(%d+)') do end return 1";
+    paused.command("CLIENT", "PAUSE", "600000", "WRITE");
+    master.command("HSET", "hash", "field", "value");
     there.evalReadonly(endless, List.of(), List.of("" + paused.port()));
     await().until(() -> isBusy(paused));
     paused.command("SCRIPT", "KILL");
     await().until(() -> !isBusy(paused));
-    paused.command("CLIENT", "PAUSE", "600000", "WRITE");
-    master.command("HSET", "hash", "field", "value");
 
-    stage.awaitFault(paused.address(), STALLED);
+    await().until(() -> !stage.avoidances().isEmpty());
+    assertThat(share(client, paused.address())).isZero();
     group.nodes().get(1).kill();
     await().until(() -> !client.hgetAll("hash").isEmpty());
   }
