@@ -22,6 +22,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads avoid a replica that is stalled, has diverged, has a wrong clock, or is hidden. */
 class AvoidedReplicasIT {
-  private static final String STALLED = "has acknowledged nothing";
+  private static final String STALLED = "has applied nothing";
   private static final String DIVERGED = "has rejected a replicated command";
 
   private final AvoidanceStage stage = new AvoidanceStage();
@@ -206,6 +207,23 @@ class AvoidedReplicasIT {
     second.set("page", "old");
     second.flushDB();
     await().until(() -> diverged.info("stats").get("unexpected_error_replies").equals("1"));
+    stage.clients.remove(first);
+    first.close();
+    stage.awaitFault(diverged.address(), DIVERGED);
+  }
+
+  @Test
+  void theLeaderChecksTheReplicasWhenAPossibleSuccessorStarts() {
+    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
+    RedisNode diverged = group.nodes().get(2);
+    RedisFailoverClient first = stage.electing("first", Map.of(), group.addresses());
+    await().until(() -> first.health().reasons().isEmpty());
+    await().during(Duration.ofSeconds(1)).until(() -> share(first, diverged.address()) > 0);
+    first.set("page", "old");
+    first.flushDB();
+    await().until(() -> diverged.info("stats").get("unexpected_error_replies").equals("1"));
+    RedisFailoverClient second = stage.electing("second", Map.of(), group.addresses());
+    await().during(Duration.ofSeconds(3)).until(() -> !ElectionStage.leads(second));
     stage.clients.remove(first);
     first.close();
     stage.awaitFault(diverged.address(), DIVERGED);

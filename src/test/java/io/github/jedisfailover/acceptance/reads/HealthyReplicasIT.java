@@ -120,7 +120,7 @@ class HealthyReplicasIT {
     replica.command("CLIENT", "PAUSE", "600000", "WRITE");
     master.command("SET", "token", "valid");
     await().untilAsserted(() -> assertThat(stage.avoidances()).isNotEmpty());
-    assertThat(stage.avoidances()).allMatch(line -> line.contains(replica + " has acknowledged"));
+    assertThat(stage.avoidances()).allMatch(line -> line.contains(replica + " has applied"));
   }
 
   /** The only client that may lead. */

@@ -16,7 +16,7 @@ public enum AvoidReason {
       "Find the command in its log, and correct its configuration. Then force a full synchronization: stop it, delete its RDB and AOF files, and start it. A plain restart keeps the wrong data"),
   STALLED(
       "stalled",
-      "has acknowledged nothing of the replication stream for 5 s or more",
+      "has applied nothing of the replication stream for 5 s or more",
       "Check the network between it and the master, and whether CLIENT PAUSE or a slow command blocks it"),
   WRONG_CLOCK(
       "wrong-clock",

@@ -86,6 +86,16 @@ class AvoidRuleTest {
         .hasSize(3);
   }
 
+  /** Redis counts the runs of its timer, which slow commands delay. */
+  @Test
+  void aBusyReplicaThatAdvancesWithoutAcknowledgingHasNotStalled() {
+    for (int second = 0; second < 30; second++) {
+      script.offsets.put(REPLICA_2, offset - offset % 3_000);
+      write(1, REPLICA_1);
+    }
+    assertNeverAvoided();
+  }
+
   @Test
   void theTimeOfAStalledMasterDoesNotCount() {
     write(2);

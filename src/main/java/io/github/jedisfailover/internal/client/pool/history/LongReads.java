@@ -17,7 +17,7 @@ public final class LongReads {
   /** A slower read shows nothing about the round-trip time. */
   private static final long LONGEST_ROUND_TRIP_NANOS = 200_000_000;
 
-  /** A shorter read cannot stop replication for long enough that a monitor reports a stall. */
+  /** Replication continues between shorter reads, so that no monitor reports a stall. */
   private static final long SLOW_NANOS = 3_000_000_000L;
 
   /** The report of a stall, and of its end, reaches every client within this time. */

@@ -44,11 +44,9 @@ public final class ReplicaSigns {
   private record Errors(String runId, long count) {}
 
   /**
-   * @param listed whether the master has reported the offset, or else the replica itself
    * @param waitedMillis how long the offset has been unchanged while it was behind
    */
-  private record Progress(
-      boolean listed, long offset, boolean behind, long at, long waitedMillis) {}
+  private record Progress(long offset, boolean behind, long at, long waitedMillis) {}
 
   /** The server's clock minus the monitor's lies between {@code least} and {@code most}. */
   private record Clock(long least, long most, long at) {
@@ -70,9 +68,9 @@ public final class ReplicaSigns {
     reasons.add(reason);
   }
 
-  /** Keeps only the evidence. */
-  public void forgetVerdicts() {
-    reasons.clear();
+  /** Drops a verdict, and keeps the evidence. */
+  public void forget(AvoidReason reason) {
+    reasons.remove(reason);
   }
 
   /** Whether the node's last reply as a replica has shown no errors. */
@@ -99,6 +97,11 @@ public final class ReplicaSigns {
       progress = null;
     } else {
       set(AvoidReason.HIDDEN, !info.announced());
+    }
+    Progress last = progress;
+    if (last != null && info.offset() > last.offset()) {
+      reasons.remove(AvoidReason.STALLED);
+      progress = new Progress(info.offset(), last.behind(), last.at(), 0);
     }
   }
 
@@ -132,32 +135,31 @@ public final class ReplicaSigns {
   }
 
   /**
-   * Takes the offset of a linked replica after a reply of the master.
+   * Takes the highest known offset of a linked replica after a reply of the master.
    *
-   * @param listed whether the master has reported the offset. The replica's own may be higher, so a
-   *     change of the source is no progress
+   * @return whether it is behind and has not moved since the previous reply
    */
-  public void readOffset(boolean listed, long offset, long masterOffset, long now) {
+  public boolean readOffset(long offset, long masterOffset, long now) {
     Progress before = progress;
     boolean behind = offset < masterOffset;
     long waited = 0;
-    boolean comparable = before != null && before.listed() == listed;
-    if (!behind || before != null && comparable && before.offset() != offset) {
+    if (!behind || before != null && before.offset() != offset) {
       reasons.remove(AvoidReason.STALLED);
-    } else if (before != null && comparable && before.behind()) {
+    } else if (before != null && before.behind()) {
       waited = before.waitedMillis() + Math.min(now - before.at(), GAP_MILLIS);
     }
     if (waited >= STALL_MILLIS) {
       reasons.add(AvoidReason.STALLED);
     }
-    progress = new Progress(listed, offset, behind, now, waited);
+    progress = new Progress(offset, behind, now, waited);
+    return waited > 0;
   }
 
   /** Restarts the wait for progress, which cannot be expected without a link to the master. */
   public void awaitLink() {
     Progress before = progress;
     if (before != null) {
-      progress = new Progress(before.listed(), before.offset(), false, before.at(), 0);
+      progress = new Progress(before.offset(), false, before.at(), 0);
     }
   }
 

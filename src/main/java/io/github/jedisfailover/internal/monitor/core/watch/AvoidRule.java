@@ -23,8 +23,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class AvoidRule {
-  private static final long FRESH_MILLIS = 2 * Times.INFO_PERIOD_IN_TROUBLE;
-
   private final CoreState s;
   private final AddressAliasRule aliases;
 
@@ -106,26 +104,20 @@ public final class AvoidRule {
   }
 
   /**
-   * The master may list a replica under an address that NAT has translated, or may have closed the
-   * link unnoticed. One that has never acknowledged may still load its snapshot. Such a replica is
-   * queried for its offset while it is behind.
+   * A replica that seems to have stalled is queried for its own offset. A busy one acknowledges
+   * less often than once a second, and the master may list it under an address that NAT has
+   * translated.
    */
   private void readProgress(
       Group g, WatchedNode r, Map<NodeAddress, Long> listed, long masterOffset) {
     ReplicaSigns signs = signs(g, r.address());
-    Long offset = listed.get(r.address());
-    boolean linked = g.isMasterInUse() && r.member() && r.follows(g.master().address());
-    if (!linked || offset != null && offset < 0) {
+    long acknowledged = listed.getOrDefault(r.address(), 0L);
+    boolean linked = r.member() && r.link.up() && r.follows(g.master().address());
+    if (!g.isMasterInUse() || !linked || acknowledged < 0) {
       signs.awaitLink();
-    } else if (offset != null && offset > 0) {
-      signs.readOffset(true, offset, masterOffset, s.now);
-    } else if (r.link.up() && !r.awaitsInfo()) {
-      if (s.now - r.infoAt() <= FRESH_MILLIS) {
-        signs.readOffset(false, r.info().offset(), masterOffset, s.now);
-      }
-      if (r.info().offset() < masterOffset) {
-        s.askInfoSoon(r);
-      }
+    } else if (signs.readOffset(Math.max(acknowledged, r.info().offset()), masterOffset, s.now)
+        && !r.awaitsInfo()) {
+      s.askInfoSoon(r);
     }
   }
 }

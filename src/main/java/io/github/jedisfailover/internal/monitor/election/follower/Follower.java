@@ -128,7 +128,7 @@ public final class Follower {
 
   /** The replicas that reads avoid, by their recorded addresses. */
   public Map<NodeAddress, AvoidReason> avoided() {
-    return avoidance.verdicts(context.now());
+    return avoidance.verdicts();
   }
 
   /** Whether a leader is at work whose first heartbeat may name a replica that reads must avoid. */
@@ -437,7 +437,7 @@ public final class Follower {
     topology
         .choose(published, known, managers, heartbeat().isPresent())
         .map(next -> topology.withBusyReplicas(next, published))
-        .map(next -> avoidance.addTo(next, context.now()))
+        .map(avoidance::addTo)
         .ifPresent(this::publish);
     if (known == null && !managers.chooseMaster()) {
       noteUseWithoutLeader(

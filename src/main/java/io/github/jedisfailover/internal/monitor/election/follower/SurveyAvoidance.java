@@ -41,10 +41,14 @@ final class SurveyAvoidance {
         : info.signs().errorReplies() > 0;
   }
 
-  /** A leader's verdicts replace all others. */
+  /** A leader's verdicts replace all others, except that it may not know of an error. */
   void heard(CoreAction.PublishTopology topology, long now) {
     heardAt = now;
-    signs.values().forEach(ReplicaSigns::forgetVerdicts);
+    for (ReplicaSigns known : signs.values()) {
+      known.forget(AvoidReason.STALLED);
+      known.forget(AvoidReason.WRONG_CLOCK);
+      known.forget(AvoidReason.HIDDEN);
+    }
     topology.avoided().forEach((node, reason) -> signs(node).inherit(reason));
   }
 
@@ -54,6 +58,9 @@ final class SurveyAvoidance {
 
   /** Takes a survey that has ended. A clock counts only beside one master. */
   void read(Survey survey, long now) {
+    if (now - heardAt >= STALL_MEMORY_MILLIS) {
+      signs.values().forEach(known -> known.forget(AvoidReason.STALLED));
+    }
     signs
         .entrySet()
         .removeIf(e -> !survey.reports.containsKey(e.getKey()) && e.getValue().verdict().isEmpty());
@@ -70,20 +77,15 @@ final class SurveyAvoidance {
     }
   }
 
-  Map<NodeAddress, AvoidReason> verdicts(long now) {
+  Map<NodeAddress, AvoidReason> verdicts() {
     Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
-    signs.forEach(
-        (node, known) ->
-            known
-                .verdict()
-                .filter(why -> why != AvoidReason.STALLED || now - heardAt < STALL_MEMORY_MILLIS)
-                .ifPresent(why -> verdicts.put(node, why)));
+    signs.forEach((node, known) -> known.verdict().ifPresent(why -> verdicts.put(node, why)));
     return verdicts;
   }
 
   /** Adds the verdicts about its replicas to a topology that comes from a survey. */
-  CoreAction.PublishTopology addTo(CoreAction.PublishTopology topology, long now) {
-    Map<NodeAddress, AvoidReason> verdicts = verdicts(now);
+  CoreAction.PublishTopology addTo(CoreAction.PublishTopology topology) {
+    Map<NodeAddress, AvoidReason> verdicts = verdicts();
     verdicts
         .keySet()
         .retainAll(topology.snapshot().replicas().stream().map(NodeView::address).toList());

@@ -56,6 +56,7 @@ public final class Leader implements LeaderLinks.Listener {
   private final Inbox inbox = new Inbox(this::step);
   private final long inheritedLeaseMillis;
   private long tickedAt;
+  private long checkedParticipants = Long.MAX_VALUE;
   private long leasesEndAt = Context.NEVER;
   private boolean coreAwaitsLeases;
   private boolean coreAwaitsOperator;
@@ -383,8 +384,20 @@ public final class Leader implements LeaderLinks.Listener {
     } else if (announcer.isReadyForOrders() && orders.hasQueued()) {
       step(orders.take());
     } else if (announcer.hasExaminedNodes() && !record.suspect() && !orders.hasUnfinished()) {
+      checkReplicasForNewcomers(record);
       maintenance.advance().ifPresent(this::resetCore);
     }
+  }
+
+  /**
+   * A new client may soon succeed this one. It cannot tell whether a replica's errors are recent,
+   * so the core must see them now instead of at its next period.
+   */
+  private void checkReplicasForNewcomers(ElectionRecord record) {
+    if (announcer.participants() > checkedParticipants) {
+      record.group().replicas().forEach(replica -> feed(new CoreInput.Hint(name, replica)));
+    }
+    checkedParticipants = announcer.participants();
   }
 
   private void resetCore(CoreInput reset) {
