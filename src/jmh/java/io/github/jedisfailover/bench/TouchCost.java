@@ -24,7 +24,7 @@ public final class TouchCost {
   private static final String VALUE = "v".repeat(100);
 
   /** The last batch of a turn is sent within this time. */
-  private static final int LAST_BATCH_MILLIS = 550;
+  private static final int LAST_BATCH_MILLIS = 1_050;
 
   /** A single hit of the cache is too short for {@link Crowd} to count. */
   private static final int HITS_PER_CALL = 100;
@@ -71,7 +71,7 @@ public final class TouchCost {
     int threads = options.number("--threads", 8);
     try (RedisServers servers = RedisServers.open();
         Crowd crowd = new Crowd(threads, Thread::new)) {
-      TouchCost bench = new TouchCost(servers.group(2), crowd, options.number("--millis", 1_000));
+      TouchCost bench = new TouchCost(servers.group(2), crowd, options.number("--millis", 2_000));
       bench.populate(policy);
       System.out.printf(
           "%s %s, %s, %d threads; medians of the rounds, ratios with a 95 %% interval%n",

@@ -22,7 +22,7 @@ final class TouchBatch {
   static final int BYTES_PER_COMMAND = 32 << 10;
 
   private static final long MIN_PAUSE_MILLIS = 250;
-  private static final int KEYS_PER_SECOND = 1 << 15;
+  private static final int KEYS_PER_SECOND = 1 << 14;
 
   private TouchBatch() {}
 

@@ -75,7 +75,7 @@ class PendingKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 250", "8192, 250", "16384, 500"})
+  @CsvSource({"0, 250", "4096, 250", "8192, 500", "16384, 1000"})
   void aLargeBatchDelaysTheNext(int keys, long millis) {
     assertThat(TouchBatch.pauseMillis(keys)).isEqualTo(millis);
   }
