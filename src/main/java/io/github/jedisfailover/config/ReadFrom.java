@@ -20,6 +20,11 @@ import java.util.stream.Collectors;
  * in its initial synchronisation. Several fit replicas take turns. Writes, and every command that
  * is not known to be a harmless read, go to the master whatever is chosen here.
  *
+ * <p>Under every policy, a replica that the monitors report as stalled, diverged, hidden or with a
+ * wrong clock is the last choice. The key selects the node for reads whose order depends on the
+ * server, such as {@code HGETALL}. {@code XPENDING} and {@code XINFO} prefer the master, except
+ * with {@link #REPLICA}.
+ *
  * <p>A policy is an order of roles, to which a preference for near nodes and bounds on the lag may
  * be added: {@code ReadFrom.REPLICA_PREFERRED.near("rack 7", inRack7).within(ofMillis(500))}. No
  * node is excluded for being far, only asked later. Immutable and thread-safe.
