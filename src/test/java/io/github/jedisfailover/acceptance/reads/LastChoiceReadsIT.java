@@ -90,6 +90,30 @@ class LastChoiceReadsIT {
     }
   }
 
+  /** A replica's first offset proves nothing if it arrives before the master's. */
+  @Test
+  void aReadWithALagBoundAwaitsTheFirstProofOfAHealthyReplica() {
+    ReadFrom bounded = ReadFrom.REPLICA.within(Duration.ofSeconds(5));
+    try (RedisFailoverClient redis = client(bounded, Map.of())) {
+      stage.master.command("CLIENT", "PAUSE", "200");
+      avoided.command("CLIENT", "PAUSE", "400");
+
+      assertThat(names(() -> redis.get(KEY))).containsOnly(HEALTHY);
+    }
+  }
+
+  @ParameterizedTest(name = "callTimeout {0}")
+  @ValueSource(strings = {"2500ms", "10m"})
+  void itServesAReadWithALagBoundThatTheOtherReplicaExceeds(String callTimeout) {
+    healthy.command("CLIENT", "PAUSE", "600000", "WRITE");
+    stage.master.command("SET", "other", "value");
+    try (RedisFailoverClient redis =
+        client(
+            ReadFrom.REPLICA.within(Duration.ofSeconds(5)), Map.of("callTimeout", callTimeout))) {
+      assertThat(names(() -> redis.get(KEY))).containsOnly(AVOIDED);
+    }
+  }
+
   @Test
   void clientsAndViewsFollowTheVerdict() {
     source.avoid();

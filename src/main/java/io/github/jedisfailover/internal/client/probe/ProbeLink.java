@@ -109,6 +109,10 @@ final class ProbeLink implements Runnable {
     }
   }
 
+  NodeAddress node() {
+    return node;
+  }
+
   boolean isClosed() {
     return closed;
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Latencies;
+import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -52,6 +53,7 @@ public final class Probes implements AutoCloseable {
   private Set<NodeAddress> nodes = Set.of();
   private volatile Set<NodeAddress> avoided = Set.of();
   private volatile Demand demand;
+  private volatile long beganNanos; // When the probes last began without any proof.
   private volatile MasterReplies masterReplies = (node, askedNanos, progress) -> {};
 
   /** Receives the replies of the node that the topology names as the master. */
@@ -101,12 +103,24 @@ public final class Probes implements AutoCloseable {
   /** A read needs to know. Called for each; writes only when something changes. */
   public void demand(Duration pace) {
     Demand known = demand;
-    Demand next = Demand.after(known, pace.toNanos(), clock.nanos());
+    long now = clock.nanos();
+    Demand next = Demand.after(known, pace.toNanos(), now);
     if (next != known) {
+      if (known == null || known.isOver(now)) {
+        beganNanos = now;
+      }
       demand = next;
       gate.change(() -> {});
       bringLinksInStep();
     }
+  }
+
+  /**
+   * Returns whether a replica that keeps up may still lack its first proof. That proof can need a
+   * second question, because the first offset may precede the master's.
+   */
+  public boolean haveJustBegun(Duration pace) {
+    return clock.nanos() - beganNanos < 2 * pace.toNanos() + TIMEOUT_MILLIS * 1_000_000L;
   }
 
   /** Under the hub's lock, before calls can reach the new master: no I/O, no waiting. */
@@ -114,6 +128,9 @@ public final class Probes implements AutoCloseable {
     avoided = avoidedReplicas;
     NodeAddress master = snapshot.master().map(NodeView::address).orElse(null);
     Proofs.Reign reign = new Proofs.Reign(snapshot.version().configEpoch(), master);
+    if (!reign.equals(proofs.get().reign())) {
+      beganNanos = clock.nanos();
+    }
     proofs.updateAndGet(known -> known.under(reign));
     Set<NodeAddress> reachable =
         snapshot.nodes().stream()
@@ -166,7 +183,7 @@ public final class Probes implements AutoCloseable {
       Demand now = demand;
       long nanos = clock.nanos();
       boolean needed = now != null && !now.isOver(nanos);
-      long left = needed ? link.nanosUntilDue(now.paceNanos(), nanos) : Long.MAX_VALUE;
+      long left = needed ? link.nanosUntilDue(paceOf(link.node(), now), nanos) : Long.MAX_VALUE;
       if (left <= 0) {
         return true;
       }
@@ -174,6 +191,16 @@ public final class Probes implements AutoCloseable {
       gate.await(() -> demand != now || link.isClosed(), millis);
     }
     return false;
+  }
+
+  /** A replica is asked more often for its first proof, because reads may wait for that. */
+  private long paceOf(NodeAddress node, Demand demand) {
+    Proofs known = proofs.get();
+    boolean awaited =
+        !node.equals(known.reign().master())
+            && haveJustBegun(Duration.ofNanos(demand.paceNanos()))
+            && !known.satisfies(node, Need.within(-1, -1).since(beganNanos), clock.nanos());
+    return awaited ? Math.min(demand.paceNanos(), SESSION_PACE.toNanos()) : demand.paceNanos();
   }
 
   /**

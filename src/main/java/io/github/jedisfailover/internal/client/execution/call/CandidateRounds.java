@@ -286,8 +286,12 @@ public final class CandidateRounds {
       if (tried.contains(lane) && !behind.contains(lane)) {
         return !context.failsFast() && read.mayRecover(lane, deadline.leftNanos());
       }
-      boolean stale = guard != null && (behind.contains(lane) || !guard.admits(lane));
-      return (!stale || guard.mayAdmitSoon(lane)) && lane.pool().probe().responds(0);
+      // In this order, a proof that arrives between the two checks counts.
+      boolean fresh =
+          guard == null
+              || guard.mayAdmitSoon(lane, deadline.leftNanos())
+              || !behind.contains(lane) && guard.admits(lane);
+      return fresh && lane.pool().probe().responds(0);
     }
 
     @Override

@@ -311,16 +311,21 @@ public final class ReadGuard {
 
     /**
      * Whether a replica that is not known to have caught up may still serve the read: because the
-     * read can continue without the master, or because the offset probes have only just begun.
+     * read can continue without the master, because the offset probes have only just begun, or
+     * because this replica's probe is late.
+     *
+     * @param leftNanos the time until the call's deadline, of which a last choice needs a part
      */
-    public boolean mayAdmitSoon(Lane lane) {
+    public boolean mayAdmitSoon(Lane lane, long leftNanos) {
       if (isMaster(lane)) {
         return false;
       }
       long now = clock.nanos();
       Proofs.Standing known = probes.proofs().standing(lane.pool().address());
       boolean measured = known != null && now - known.askedNanos() < 2 * pace.toNanos();
-      return isWaivable() || !bounds.isNothing() && !measured && now - start < PATIENCE_NANOS;
+      boolean late = !measured && now - start < PATIENCE_NANOS;
+      boolean early = probes.haveJustBegun(pace) && now - start < leftNanos;
+      return isWaivable() || !bounds.isNothing() && (late || early);
     }
 
     private Proofs.Standing proof(Proofs proofs, NodeAddress node, long now) {
