@@ -2,11 +2,13 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <!-- Gradle reads the module metadata (src/gradle/module.json) only if it finds the next line. -->
+  <!-- do_not_remove: published-with-gradle-metadata -->
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.github.jedisfailover</groupId>
   <artifactId>jedis-failover</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>jar</packaging>
 
   <name>Jedis Failover</name>
@@ -21,11 +23,13 @@
   </licenses>
 
   <properties>
+    <revision>0.1.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <jedis.version>8.0.2</jedis.version>
+    <jedis.oldest.version>6.0.0</jedis.oldest.version>
     <commons-pool2.version>2.13.1</commons-pool2.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -671,6 +675,27 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Maven 3 would publish this file as it is, without the value of the property "revision". -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>published-pom</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <keepCommentsInPom>true</keepCommentsInPom>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
@@ -822,6 +847,32 @@
                   <compilerarg value="--patch-module"/>
                   <compilerarg value="io.github.jedisfailover=${project.build.outputDirectory}"/>
                 </javac>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Gradle takes the highest version that any POM names, and would replace the application's Jedis.
+                 This metadata only prefers ours. Its range ends there, so a later beta is never selected.
+                 The constraint repeats the preference, without which failOnDynamicVersions() rejects the range. -->
+            <id>gradle-metadata</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <!-- The published POM ignores -D options for the versions of dependencies, so this file does too. -->
+                <xmlproperty file="pom.xml" keepRoot="false"/>
+                <condition property="status" value="integration" else="release">
+                  <matches string="${project.version}" pattern="SNAPSHOT$"/>
+                </condition>
+                <property name="metadata" location="${project.build.directory}/${project.build.finalName}.module"/>
+                <copy file="src/gradle/module.json" tofile="${metadata}" encoding="UTF-8" overwrite="true">
+                  <filterchain>
+                    <expandproperties/>
+                  </filterchain>
+                </copy>
+                <attachartifact file="${metadata}" type="module"/>
               </target>
             </configuration>
           </execution>
@@ -1257,6 +1308,28 @@
       </build>
       <properties>
         <what.happened>Installed ${project.groupId}:${project.artifactId}:${project.version} in the local Maven repository.${line.separator}</what.happened>
+        <maven.test.skip>true</maven.test.skip>
+        <javadoc.phase>package</javadoc.phase>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Ppublish -Drevision=VERSION -DaltDeploymentRepository=ID::URL: deploys what "install" installs.
+           It starts from an empty directory of its own, so it neither uses nor replaces files of other builds. -->
+      <id>publish</id>
+      <build>
+        <defaultGoal>clean package org.apache.maven.plugins:maven-deploy-plugin:deploy</defaultGoal>
+        <directory>${project.basedir}/target/publish</directory>
+        <plugins>
+          <plugin>
+            <!-- The default version of Maven 3.8 needs another format of altDeploymentRepository. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
+        </plugins>
+      </build>
+      <properties>
         <maven.test.skip>true</maven.test.skip>
         <javadoc.phase>package</javadoc.phase>
         <spotless.check.skip>true</spotless.check.skip>

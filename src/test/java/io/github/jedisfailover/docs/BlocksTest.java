@@ -100,7 +100,7 @@ class BlocksTest {
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
             .parse(new InputSource(new StringReader("<block>" + text + "</block>")));
-    String pom = Files.readString(Path.of("pom.xml"));
+    String pom = Files.readString(Path.of("pom.xml")).replace("<revision>", "<version>");
     NodeList elements = parsed.getElementsByTagName("*");
     for (int i = 0; i < elements.getLength(); i++) {
       Element element = (Element) elements.item(i);

@@ -19,7 +19,13 @@ class CommandsTest {
   private static final Pattern PROPERTY =
       Pattern.compile("(?<![\\w-])-D([\\w.-]+)=?(\"[^\"]*\"|'[^']*'|\\S*)");
   private static final Set<String> MAVENS_OWN =
-      Set.of("test", "it.test", "skipTests", "surefire.failIfNoSpecifiedTests", "maven.repo.local");
+      Set.of(
+          "test",
+          "it.test",
+          "skipTests",
+          "surefire.failIfNoSpecifiedTests",
+          "maven.repo.local",
+          "altDeploymentRepository");
 
   private final Set<String> commands = PageCommands.all();
 

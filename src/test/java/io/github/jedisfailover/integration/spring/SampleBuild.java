@@ -73,7 +73,7 @@ public final class SampleBuild {
   }
 
   /** Runs Maven with the settings of this build. */
-  static void maven(String... arguments) throws IOException, InterruptedException {
+  public static void maven(String... arguments) throws IOException, InterruptedException {
     String maven = Path.of(System.getProperty("build.maven.home"), "bin", "mvn").toString();
     List<String> command = new ArrayList<>(List.of(maven, "-B", "-q"));
     command.addAll(List.of(arguments));
@@ -139,7 +139,7 @@ public final class SampleBuild {
     directory = Files.createDirectories(directory.resolve("jedis-failover").resolve(VERSION));
     String name = "jedis-failover-" + VERSION;
     Files.copy(TARGET.resolve(name + ".jar"), directory.resolve(name + ".jar"));
-    Files.copy(Path.of("pom.xml"), directory.resolve(name + ".pom"));
+    Files.copy(TARGET.resolve(name + ".pom"), directory.resolve(name + ".pom"));
   }
 
   /** Links go, what they point to stays. */
