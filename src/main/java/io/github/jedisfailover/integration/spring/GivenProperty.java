@@ -23,7 +23,7 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * A property or environment variable with this library's prefix, spelled as it was given.
+ * A property or environment variable, spelled as it was given.
  *
  * <p>Boot's check for unbound properties skips environment variables and system properties, because
  * other programs use them too. This class checks those two sources and knows the other users.
@@ -51,11 +51,16 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
 
   /** Returns the names that can only be meant for the auto-configuration. */
   static List<GivenProperty> in(Environment environment) {
-    return sources(environment)
-        .flatMap(s -> Stream.of(s.getPropertyNames()).map(name -> new GivenProperty(name, s)))
-        .filter(given -> PREFIX.matcher(given.name).find() && !given.belongsToAnotherProgram())
+    return allIn(environment)
+        .filter(given -> given.hasPrefix() && !given.belongsToAnotherProgram())
         .filter(given -> !given.isSystemWide() || !given.isPlaceholderIn(environment))
         .toList();
+  }
+
+  /** Returns every name, with or without this library's prefix. */
+  static Stream<GivenProperty> allIn(Environment environment) {
+    return sources(environment)
+        .flatMap(s -> Stream.of(s.getPropertyNames()).map(name -> new GivenProperty(name, s)));
   }
 
   /**
@@ -80,6 +85,15 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
             .filter(EnumerablePropertySource.class::isInstance)
             .map(source -> (EnumerablePropertySource<?>) source)
         : Stream.empty();
+  }
+
+  boolean hasPrefix() {
+    return PREFIX.matcher(name).find();
+  }
+
+  /** Returns the name that another property has in this one's source. */
+  String spell(String property) {
+    return isVariable() ? property.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : property;
   }
 
   private boolean isVariable() {
@@ -140,7 +154,7 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
     String nearest =
         NamedSettings.nearest(withoutPrefix()).stream()
             .map(PropertyNames::property)
-            .map(p -> isVariable() ? p.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : p)
+            .map(this::spell)
             .collect(Collectors.joining(" or "));
     return (isVariable() ? "unknown environment variable " : "unknown system property ")
         + name

@@ -5,6 +5,7 @@ import io.github.jedisfailover.RedisFailover;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -27,8 +28,27 @@ final class OwnBeans {
 
   /** The answer is meaningful only while the auto-configuration has defined no client. */
   static boolean hasClient(ListableBeanFactory beans) {
-    return Stream.of(RedisFailover.class, UnifiedJedis.class, Pool.class, EmbeddedMonitor.class)
-        .anyMatch(type -> has(beans, type));
+    return clientTypes().anyMatch(type -> has(beans, type));
+  }
+
+  /**
+   * Whether the application has a client or connection details beside the auto-configured beans.
+   */
+  static boolean configureConnection(ConfigurableListableBeanFactory beans) {
+    return Stream.concat(clientTypes(), Stream.of(JedisFailoverConnectionDetails.class))
+        .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+        .anyMatch(name -> !isAutoConfigured(name, beans));
+  }
+
+  private static boolean isAutoConfigured(String name, ConfigurableListableBeanFactory beans) {
+    return beans.containsBeanDefinition(name)
+        && JedisFailoverAutoConfiguration.class
+            .getName()
+            .equals(beans.getBeanDefinition(name).getFactoryBeanName());
+  }
+
+  private static Stream<Class<?>> clientTypes() {
+    return Stream.of(RedisFailover.class, UnifiedJedis.class, Pool.class, EmbeddedMonitor.class);
   }
 
   static boolean hasConnectionDetails(ListableBeanFactory beans) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The library's names and those of the properties: {@code callTimeout}, {@code call-timeout}. */
@@ -17,6 +18,11 @@ final class PropertyNames {
       property.append(Character.toLowerCase(c));
     }
     return property.toString();
+  }
+
+  /** Returns what all spellings of a property have in common, without the index of a list. */
+  static String letters(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
   }
 
   /** Messages of the library begin with the setting that they are about. */
