@@ -37,13 +37,10 @@ public class UnsupportedJedisException extends IllegalStateException {
   }
 
   private static String remedy(String needed) {
-    return "If Spring Boot's dependency management chose it, write <jedis.version>"
+    return "If Spring Data Redis uses Jedis, use Spring Boot 3.5 or later with the Jedis version"
+        + " that it manages, and otherwise declare the dependency redis.clients:jedis:"
         + needed
-        + "</jedis.version> in the <properties> of pom.xml (Maven) or ext['jedis.version'] = '"
-        + needed
-        + "' in build.gradle (Gradle). Otherwise declare a dependency on redis.clients:jedis:"
-        + needed
-        + ".";
+        + " or later in the application's own pom.xml or build.gradle.";
   }
 
   /**

@@ -26,6 +26,7 @@ final class SpringHints implements RuntimeHintsRegistrar {
           Map.entry(Boot3Health.PACKAGE + "Health$Builder", "withDetails|build"),
           Map.entry(SessionAutoConfiguration.CONFIGURATION, "setRedisConnectionFactory"),
           Map.entry(ReactiveSessionDatabase.REPOSITORY, "getSessionRedisOperations|setDatabase"),
+          Map.entry(VersionWarning.CONVERTERS, "toSetCommandExPxArgument|toGetExParams"),
           Map.entry(FixedAddresses.REDISSON, "getConfig"),
           Map.entry("org.redisson.config.Config", "get.*Servers?Config"),
           Map.entry("org.redisson.config.SingleServerConfig", "getAddress"),

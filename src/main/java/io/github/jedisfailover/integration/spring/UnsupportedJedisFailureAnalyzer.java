@@ -11,18 +11,18 @@ final class UnsupportedJedisFailureAnalyzer
   protected FailureAnalysis analyze(Throwable root, UnsupportedJedisException unsupported) {
     String needed = unsupported.needed();
     return new FailureAnalysis(
-        "Jedis Failover needs Jedis "
+        (BootVersions.isTooOld() ? BootVersions.problem() + ". " : "")
+            + "Jedis Failover needs Jedis "
             + needed
             + " or later, but the Jedis on the class path is "
             + unsupported.found()
-            + ": Spring Boot's dependency management selects that version.",
-        "Override the Jedis version and rebuild:"
-            + "\n\n    Maven, in the <properties> of pom.xml:\n        <jedis.version>"
-            + needed
-            + "</jedis.version>"
-            + "\n\n    Gradle, in build.gradle:\n        ext['jedis.version'] = '"
-            + needed
-            + "'",
+            + ": the build's dependency management selects that version.",
+        BootVersions.remedy()
+            + ". Spring Data Redis may not work with another Jedis version."
+            + "\n\nIf the application builds its own client and Spring Data does not use Jedis, you"
+            + " can instead declare this dependency in the application's own pom.xml or"
+            + " build.gradle (with platform instead of enforcedPlatform):\n\n    redis.clients:jedis:"
+            + needed,
         unsupported);
   }
 }

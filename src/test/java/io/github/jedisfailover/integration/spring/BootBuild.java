@@ -17,12 +17,13 @@ import javax.tools.ToolProvider;
 
 /**
  * Builds an application from {@code src/applications} with this library, a version of Spring Boot,
- * and the Jedis that this version manages.
+ * and by default the Jedis that this version manages.
  */
 record BootBuild(Path directory, String classPath) {
   static final String BOOT_3 = "3.5.16";
   static final String BOOT_4 = "4.2.0";
 
+  private static final String JEDIS = "redis.clients:jedis";
   private static final String POM =
       """
       <project>
@@ -46,8 +47,9 @@ record BootBuild(Path directory, String classPath) {
       throws IOException, InterruptedException {
     Path classes = Files.createDirectories(directory.toAbsolutePath().resolve("classes"));
     Path jars = classes.resolveSibling("jars.txt");
+    boolean hasJedis = Stream.of(dependencies).anyMatch(name -> name.startsWith(JEDIS));
     String elements =
-        Stream.concat(Stream.of("redis.clients:jedis"), Stream.of(dependencies))
+        Stream.concat(hasJedis ? Stream.empty() : Stream.of(JEDIS), Stream.of(dependencies))
             .map(BootBuild::dependency)
             .collect(Collectors.joining());
     SampleBuild.maven(

@@ -31,8 +31,10 @@ class OldJedisTest {
         .containsPattern("(?m)^APPLICATION FAILED TO START$")
         .containsPattern(
             "(?m)^Jedis Failover needs Jedis 6.0.0 or later, but the Jedis on the class path is 5\\.2\\.0: ")
-        .contains("<jedis.version>6.0.0</jedis.version>")
-        .contains("ext['jedis.version'] = '6.0.0'");
+        .contains("use Spring Boot 3.5 or later with the Jedis version that it manages")
+        .containsPattern("(?m)^Remove any version that the build sets for Jedis")
+        .containsPattern("(?m)^ +redis.clients:jedis:6.0.0$")
+        .doesNotContain("<jedis.version>", "does not support Spring Boot");
   }
 
   @Test

@@ -36,6 +36,11 @@ public final class JedisVersion {
     }
   }
 
+  /** Returns the release on the class path, or {@code unknown}. */
+  public static String found() {
+    return found(JedisVersion.class.getClassLoader());
+  }
+
   /** The class itself may come from elsewhere than the first file of that name: better none. */
   static String found(ClassLoader loader) {
     try {
