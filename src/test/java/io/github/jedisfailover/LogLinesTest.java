@@ -23,8 +23,8 @@ class LogLinesTest {
   private static final Pattern CALL =
       Pattern.compile("log\\.(info|warn|error)\\(\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
 
-  /** Programs and tests have a log of their own; Spring's part is told on its page. */
-  private static final Pattern ELSEWHERE = Pattern.compile("/(program|testing|spring)/");
+  /** Programs and tests have a log of their own. */
+  private static final Pattern ELSEWHERE = Pattern.compile("/(program|testing)/");
 
   private static Stream<String> sources() {
     try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/github/jedisfailover"))) {
