@@ -10,13 +10,17 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.JedisShardedPubSub;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.json.JsonObjectMapper;
 import redis.clients.jedis.providers.ConnectionProvider;
 
-/** What a client, its views and its sessions have in common. */
-abstract class CommonJedis extends UnifiedJedis {
+/**
+ * The common type of a {@link RedisFailoverClient}, its views and its sessions. Its subscriptions
+ * survive a failover. Applications do not extend it.
+ */
+public abstract class CommonJedis extends UnifiedJedis {
   private final CallContext context;
   private volatile CommandKeyArgumentPreProcessor keys;
   private volatile JsonObjectMapper mapper;
@@ -35,6 +39,12 @@ abstract class CommonJedis extends UnifiedJedis {
         config.getRedisProtocol());
     this.context = context;
     JedisFeatures.treatAsConfigured(this, config);
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected CommonJedis() {
+    super((ConnectionProvider) null, RedisProtocol.RESP2);
+    this.context = null;
   }
 
   /** A connection for one subscription; to be closed when it ends. */
@@ -121,7 +131,7 @@ abstract class CommonJedis extends UnifiedJedis {
   }
 
   /** Has another object treat keys and values as this one does now. */
-  final <T extends UnifiedJedis> T alike(T other) {
+  <T extends UnifiedJedis> T alike(T other) {
     if (keys != null) {
       other.setKeyArgumentPreProcessor(keys);
     }

@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Several clients of one JVM share a monitor by passing it to their builders; a client that
  * passes a {@link MonitorConfig} instead has its own. Thread-safe.
  */
-public final class EmbeddedMonitor implements AutoCloseable {
+public class EmbeddedMonitor implements AutoCloseable {
   private final MonitorConfig config;
   private final MonitorRuntime runtime;
   private final EventDispatcher events;
@@ -55,6 +55,16 @@ public final class EmbeddedMonitor implements AutoCloseable {
   }
 
   /** With the port, if that is known before the voter is found. */
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected EmbeddedMonitor() {
+    this.config = null;
+    this.name = null;
+    this.threads = null;
+    this.events = null;
+    this.metrics = null;
+    this.runtime = null;
+  }
+
   private static String name(MonitorConfig config) {
     List<Integer> ports =
         config.listen().map(List::of).orElse(config.voters()).stream()

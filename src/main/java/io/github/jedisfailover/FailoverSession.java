@@ -27,7 +27,7 @@ import redis.clients.jedis.csc.Cache;
  * <p>Thread-safe; threads that share a session see each other's writes. For a session per thread
  * use {@code ThreadLocal.withInitial(client::session)}. Closing is not needed and closes nothing.
  */
-public final class FailoverSession extends CommonJedis {
+public class FailoverSession extends CommonJedis {
   private final ClientRuntime runtime;
   private final SessionState state;
   private final SessionConnections connections;
@@ -46,6 +46,13 @@ public final class FailoverSession extends CommonJedis {
     this.runtime = runtime;
     this.state = state;
     this.connections = connections;
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected FailoverSession() {
+    this.runtime = null;
+    this.state = null;
+    this.connections = null;
   }
 
   /**

@@ -16,7 +16,7 @@ import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
  * nothing. Takes the client's key prefix, JSON mapper and search dialect as they are when it is
  * made. Thread-safe.
  */
-public final class FailoverView extends RoutedJedis {
+public class FailoverView extends RoutedJedis {
   private final ViewOptions terms;
 
   FailoverView(ClientRuntime runtime, ViewOptions terms) {
@@ -26,6 +26,11 @@ public final class FailoverView extends RoutedJedis {
   private FailoverView(ClientRuntime runtime, ViewOptions terms, View view) {
     super(runtime, view, view.connections());
     this.terms = terms;
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected FailoverView() {
+    this.terms = null;
   }
 
   @Override

@@ -65,7 +65,7 @@ import redis.clients.jedis.JedisPoolConfig;
  *
  * <p>Thread-safe; the objects are not.
  */
-public final class JedisFailoverPool extends JedisPool {
+public class JedisFailoverPool extends JedisPool {
   private static final Logger log = LoggerFactory.getLogger(JedisFailoverPool.class);
 
   private final ClientRuntime runtime;
@@ -191,6 +191,20 @@ public final class JedisFailoverPool extends JedisPool {
             runtime.context(),
             this,
             maxWait -> objects.lent(super.borrowObject(maxWait), giveBack));
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected JedisFailoverPool() {
+    super(withoutMBean(), new JedisObjects());
+    runtime = null;
+    objects = null;
+    loans = null;
+  }
+
+  private static GenericObjectPoolConfig<Jedis> withoutMBean() {
+    GenericObjectPoolConfig<Jedis> config = new GenericObjectPoolConfig<>();
+    config.setJmxEnabled(false);
+    return config;
   }
 
   /**

@@ -35,13 +35,19 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * RedisFailoverClient} keeps them up. Closing the {@code RedisClient} closes this object, and the
  * other way round. Thread-safe.
  */
-public final class RedisFailover implements AutoCloseable {
+public class RedisFailover implements AutoCloseable {
   private final ClientRuntime runtime;
   private final FailoverSettings settings;
 
   private RedisFailover(ClientRuntime runtime) {
     this.runtime = runtime;
     settings = new FailoverSettings(runtime.settings());
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected RedisFailover() {
+    runtime = null;
+    settings = null;
   }
 
   /**

@@ -59,12 +59,17 @@ import redis.clients.jedis.UnifiedJedis;
  * <p><b>Client-side caching</b> is off unless the builder is given a {@link
  * FailoverBuilder#cacheConfig cacheConfig}. Thread-safe; friendly to virtual threads.
  */
-public final class RedisFailoverClient extends RoutedJedis {
+public class RedisFailoverClient extends RoutedJedis {
   private final FailoverSettings settings;
 
   RedisFailoverClient(ClientRuntime runtime) {
     super(runtime, runtime.own(), runtime.provider());
     settings = new FailoverSettings(runtime.settings());
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected RedisFailoverClient() {
+    settings = null;
   }
 
   /**

@@ -17,8 +17,12 @@ import redis.clients.jedis.ScanIteration;
 import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.providers.ConnectionProvider;
 
-/** What a client and its views have in common: pipelines, transactions, iterations and views. */
-abstract class RoutedJedis extends CommonJedis {
+/**
+ * The common type of a {@link RedisFailoverClient} and its views, with their pipelines,
+ * transactions and iterations. Use it for a variable or parameter that may hold either of them.
+ * Applications do not extend it.
+ */
+public abstract class RoutedJedis extends CommonJedis {
   final ClientRuntime runtime;
   private final View view;
 
@@ -26,6 +30,12 @@ abstract class RoutedJedis extends CommonJedis {
     super(view.context(), view.executor(), provider, runtime.clientConfig());
     this.runtime = runtime;
     this.view = view;
+  }
+
+  /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
+  protected RoutedJedis() {
+    this.runtime = null;
+    this.view = null;
   }
 
   /** What it does otherwise than the client. */

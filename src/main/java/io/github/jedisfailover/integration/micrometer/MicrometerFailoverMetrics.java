@@ -22,7 +22,7 @@ import java.util.Objects;
  * so clients of one registry need different names ({@code clientName}); they go when the client
  * closes. Thread-safe.
  */
-public final class MicrometerFailoverMetrics implements FailoverMetrics {
+public class MicrometerFailoverMetrics implements FailoverMetrics {
   private final Builder options;
 
   /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -37,6 +38,7 @@ final class Boot3Health {
   static Object contributor(Map<String, RedisFailoverClient> clients) {
     Map<String, Object> indicators = new LinkedHashMap<>();
     clients.forEach((name, client) -> indicators.put(name, indicator(client)));
+    indicators.keySet().removeIf(ScopedProxyUtils::isScopedTarget); // The proxy outlives it.
     Collection<Object> all = indicators.values();
     return all.size() == 1
         ? all.iterator().next()

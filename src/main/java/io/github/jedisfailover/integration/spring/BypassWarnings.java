@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -50,9 +50,12 @@ final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingle
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (!(bean instanceof ScopedObject)) { // A call to such a proxy would create its target.
-      guarded(() -> register(name, bean));
-    }
+    guarded(
+        () -> {
+          if (!Proxies.isDynamic(bean)) { // A call to such a proxy would create its target.
+            register(name, Proxies.target(bean));
+          }
+        });
     return bean;
   }
 

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.FailoverView;
-import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.RoutedJedis;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +33,6 @@ final class FailFastScope {
 
   /** Returns the client that a new connection of this thread uses. */
   static UnifiedJedis apply(UnifiedJedis client) {
-    if (!ACTIVE.get()) {
-      return client;
-    }
-    if (client instanceof RedisFailoverClient own) {
-      return own.failingFast();
-    }
-    return client instanceof FailoverView view ? view.failingFast() : client;
+    return ACTIVE.get() && client instanceof RoutedJedis own ? own.failingFast() : client;
   }
 }

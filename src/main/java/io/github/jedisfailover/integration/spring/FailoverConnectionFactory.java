@@ -1,8 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import java.util.Objects;
@@ -11,7 +10,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.connection.RedisConnection;
-import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
@@ -40,7 +38,7 @@ import redis.clients.jedis.UnifiedJedis;
  * settings, but a connection that is opened with them follows no failover. The client may speak
  * RESP2 or RESP3: Spring Data reads the same. Thread-safe.
  */
-public final class FailoverConnectionFactory extends JedisConnectionFactory {
+public class FailoverConnectionFactory extends JedisConnectionFactory {
   /** Up to 4.0 a connection of Spring Data is over a {@code Jedis} object. */
   private static final boolean TAKES_CLIENT =
       ClassUtils.hasConstructor(JedisConnection.class, UnifiedJedis.class);
@@ -50,11 +48,13 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
   private final UnifiedJedis client;
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile boolean wasStopped;
+  private volatile boolean initializing;
 
   /**
    * Creates a factory that is ready for use, also if it is not a bean.
    *
-   * @param client a {@code RedisFailoverClient}, a view of one, or a {@code RedisClient} over one
+   * @param client a {@code RedisFailoverClient}, a view of one, or a {@code RedisClient} over one.
+   *     If it is a proxy, each connection uses its current target.
    */
   public FailoverConnectionFactory(UnifiedJedis client) {
     super(new RedisStandaloneConfiguration(), JedisClientConfiguration.defaultConfiguration());
@@ -71,14 +71,19 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
    */
   @Override
   public RedisConnection getConnection() {
-    if (wasStopped && !isRunning()) {
+    DerivedFactory caller = DerivedFactory.caller();
+    if (caller == null && wasStopped && !isRunning()) {
       throw new IllegalStateException("The connection factory is not running. Call start() first");
     }
-    UnifiedJedis used = FailFastScope.apply(client);
-    JedisConnection connection =
+    UnifiedJedis target = (UnifiedJedis) Proxies.target(client);
+    UnifiedJedis used = FailFastScope.apply(caller == null ? target : caller.view(target));
+    TranslatingConnection connection =
         TAKES_CLIENT
             ? new FailoverConnection(used)
             : new TranslatingConnection(new JedisOverClient(used));
+    if (Proxies.isDynamic(client)) {
+      ClientAccess.of(target).ifPresent(connection::failSubscriptionsAfter);
+    }
     connection.setConvertPipelineAndTxResults(getConvertPipelineAndTxResults());
     return connection;
   }
@@ -90,13 +95,15 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
     super.stop();
   }
 
-  /** One that prefers the master; empty if somebody has chosen who serves reads. */
-  Optional<RedisConnectionFactory> forCache() {
-    if (!(client instanceof RedisFailoverClient own)
-        || !own.settings().readFrom().equals(ReadFrom.REPLICA_PREFERRED)) {
-      return Optional.empty();
+  /** Starts this factory without creating a lazy client, whose settings Spring does not need. */
+  @Override
+  public void afterPropertiesSet() {
+    initializing = true;
+    try {
+      super.afterPropertiesSet();
+    } finally {
+      initializing = false;
     }
-    return Optional.of(new FailoverConnectionFactory(own.reading(ReadFrom.MASTER_PREFERRED)));
   }
 
   /** Of the master now; it may be another one soon. */
@@ -123,7 +130,7 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
    */
   @Override
   public int getDatabase() {
-    if (client instanceof RedisFailoverClient own) {
+    if (currentClient().orElse(null) instanceof RedisFailoverClient own) {
       return own.database(); // An application's test may mock this method.
     }
     return settings().map(other -> other.config().getDatabase()).orElseGet(super::getDatabase);
@@ -159,8 +166,13 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
               + " itself do not follow a failover. Pass it the client instead:"
               + " see spring-checklist.md#passing-the-client in the manual",
           StackWalker.getInstance()
-              .walk(frames -> frames.skip(1).findFirst())
-              .map(StackWalker.StackFrame::getClassName)
+              .walk(
+                  frames ->
+                      frames
+                          .skip(1)
+                          .map(StackWalker.StackFrame::getClassName)
+                          .filter(name -> !Proxies.isInfrastructure(name))
+                          .findFirst())
               .orElse("Native code"));
     }
     String supplied = super.getPassword();
@@ -210,19 +222,18 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
     return false;
   }
 
-  /**
-   * Returns a factory that Spring does not stop. It reads from the master if its client has views.
-   */
-  RedisConnectionFactory forSessions() {
-    if (client instanceof RedisFailoverClient own) {
-      return new FailoverConnectionFactory(own.reading(ReadFrom.MASTER));
-    }
-    return client instanceof FailoverView view
-        ? new FailoverConnectionFactory(view.reading(ReadFrom.MASTER))
-        : new FailoverConnectionFactory(client);
+  /** Returns the client as it was given, which may be a proxy. */
+  UnifiedJedis given() {
+    return client;
+  }
+
+  Optional<UnifiedJedis> currentClient() {
+    return initializing && Proxies.isDynamic(client)
+        ? Optional.empty()
+        : Proxies.availableTarget(client).map(UnifiedJedis.class::cast);
   }
 
   private Optional<FactorySettings> settings() {
-    return ClientAccess.of(client).map(FactorySettings::new);
+    return currentClient().flatMap(ClientAccess::of).map(FactorySettings::new);
   }
 }

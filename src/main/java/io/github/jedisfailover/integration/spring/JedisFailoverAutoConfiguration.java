@@ -3,8 +3,10 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -44,6 +46,8 @@ public final class JedisFailoverAutoConfiguration {
   /** Spring looks at all methods of a bean, and one of the pair's names this class of Jedis. */
   private static final String NAMED_BY_PAIR = "redis.clients.jedis.RedisClient";
 
+  private final AtomicBoolean started = new AtomicBoolean();
+
   /** Made by Spring Boot. */
   JedisFailoverAutoConfiguration() {}
 
@@ -77,7 +81,10 @@ public final class JedisFailoverAutoConfiguration {
       ObjectProvider<JedisFailoverBuilderCustomizer> customizers) {
     SpringDataDefaults defaults =
         new SpringDataDefaults(Binder.get(environment), SpringDataDetails.in(beans));
-    return new ClientAssembly(defaults, properties)
+    // After a refresh, the bean of the properties is outdated.
+    JedisFailoverProperties current =
+        started.getAndSet(true) ? jedisFailoverProperties(environment, beans) : properties;
+    return new ClientAssembly(defaults, current)
         .start(details.getIfAvailable(), customizers.orderedStream().toList());
   }
 
@@ -111,7 +118,7 @@ public final class JedisFailoverAutoConfiguration {
   @ConditionalOnSingleCandidate(RedisFailover.class)
   @ConditionalOnMissingBean
   RedisFailoverClient redisFailoverClient(RedisFailover failover) {
-    return failover.failoverClient();
+    return Proxies.isDynamic(failover) ? CurrentClient.of(failover) : failover.failoverClient();
   }
 
   /**

@@ -53,11 +53,12 @@ public final class JedisFailoverCacheAutoConfiguration {
 
   private static void chooseWriter(RedisCacheManagerBuilder builder, ListableBeanFactory beans) {
     JedisFailoverProperties properties = beans.getBean(JedisFailoverProperties.class);
-    RedisConnectionFactory connections =
-        beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique();
-    if (connections instanceof FailoverConnectionFactory ours) {
+    RedisConnectionFactory ours = beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique();
+    if (ours != null && DerivedFactory.isOurs(ours)) {
       RedisConnectionFactory blocking =
-          properties.values().all().containsKey("readFrom") ? ours : ours.forCache().orElse(ours);
+          properties.values().all().containsKey("readFrom")
+              ? ours
+              : DerivedFactory.preferringMaster(ours);
       CacheWorkers workers = beans.getBeanProvider(CacheWorkers.class).getIfAvailable();
       builder.cacheWriter(
           workers == null
@@ -69,7 +70,7 @@ public final class JedisFailoverCacheAutoConfiguration {
               : CacheWriters.combining(
                   blocking,
                   // Spring stops the factory bean before the last queued writes are sent.
-                  ours.forSessions(),
+                  DerivedFactory.atMaster(ours),
                   beans.getBean(ReactiveRedisConnectionFactory.class),
                   workers));
     }

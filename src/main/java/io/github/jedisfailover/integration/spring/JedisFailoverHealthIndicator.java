@@ -13,7 +13,7 @@ import org.springframework.boot.health.contributor.Status;
  * groups. {@code DEGRADED} means that calls are served but that the next fault may not be survived.
  * Thread-safe.
  */
-public final class JedisFailoverHealthIndicator extends AbstractHealthIndicator {
+public class JedisFailoverHealthIndicator extends AbstractHealthIndicator {
   /** Calls are served, but the next fault may not be survived. */
   public static final Status DEGRADED = new Status("DEGRADED");
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -41,9 +42,12 @@ final class ReactiveAutoConfiguration {
   @Bean
   ReactiveRedisConnectionFactory reactiveRedisConnectionFactory(
       RedisFailoverClient client, Environment environment, BeanFactory beans) {
-    ReactiveSetting.checkRequirements(client);
+    ReactiveSetting.checkRequirements((RedisFailoverClient) Proxies.target(client));
     return new ReactiveConnectionFactory(
-        client, ReactiveSetting.commandTimeout(environment), beans);
+        client,
+        ReactiveSetting::checkRequirements,
+        ReactiveSetting.commandTimeout(environment),
+        beans);
   }
 
   /** The dependency keeps the client open until the deferred writes have run. */

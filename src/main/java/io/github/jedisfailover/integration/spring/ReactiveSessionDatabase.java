@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -23,7 +24,8 @@ final class ReactiveSessionDatabase implements BeanPostProcessor {
     if (repository.isInstance(bean)
         && Reflective.get(repository, bean, "getSessionRedisOperations")
             instanceof ReactiveRedisTemplate<?, ?> template
-        && template.getConnectionFactory() instanceof ReactiveConnectionFactory factory) {
+        && Proxies.availableTarget(template.getConnectionFactory()).orElse(null)
+            instanceof ReactiveConnectionFactory factory) {
       ReflectionUtils.invokeMethod(
           ClassUtils.getMethod(repository, "setDatabase", int.class), bean, factory.database());
     }

@@ -42,9 +42,11 @@ final class SessionAutoConfiguration {
     return new BeanPostProcessor() {
       @Override
       public Object postProcessBeforeInitialization(Object bean, String name) {
-        if (type.isInstance(bean)
-            && beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique()
-                instanceof FailoverConnectionFactory ours) {
+        RedisConnectionFactory ours =
+            type.isInstance(bean)
+                ? beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique()
+                : null;
+        if (ours != null && DerivedFactory.isOurs(ours)) {
           // This public setter takes the application's qualified factory, and then the fallback.
           Method setter =
               ClassUtils.getMethod(
@@ -53,7 +55,7 @@ final class SessionAutoConfiguration {
               beans.resolveDependency(
                   new DependencyDescriptor(new MethodParameter(setter, 0), false), name);
           Object fallback =
-              new StaticListableBeanFactory(Map.of("sessions", ours.forSessions()))
+              new StaticListableBeanFactory(Map.of("sessions", DerivedFactory.atMaster(ours)))
                   .getBeanProvider(RedisConnectionFactory.class);
           ReflectionUtils.invokeMethod(setter, bean, qualified, fallback);
         }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.util.Arrays;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.RedisConnectionFailureException;
+import org.springframework.data.redis.connection.MessageListener;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import redis.clients.jedis.Jedis;
@@ -18,6 +21,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Throws Spring's exceptions from the methods where Spring Data lets those of Jedis through. */
 @NullMarked
 class TranslatingConnection extends JedisConnection {
+  private @Nullable ClientAccess replaceable;
+
   /** Spring Data has this constructor since 4.1. */
   TranslatingConnection(UnifiedJedis client) {
     super(client);
@@ -26,6 +31,40 @@ class TranslatingConnection extends JedisConnection {
   @SuppressWarnings("removal") // Only Spring Data up to 4.0 gets here.
   TranslatingConnection(Jedis jedis) {
     super(jedis);
+  }
+
+  /**
+   * Makes a subscription throw when this client closes. A listener container then subscribes again,
+   * with the client's successor.
+   */
+  void failSubscriptionsAfter(ClientAccess client) {
+    replaceable = client;
+  }
+
+  @Override
+  public void subscribe(MessageListener listener, byte[]... channels) {
+    subscribed(() -> super.subscribe(listener, channels));
+  }
+
+  @Override
+  public void pSubscribe(MessageListener listener, byte[]... patterns) {
+    subscribed(() -> super.pSubscribe(listener, patterns));
+  }
+
+  private void subscribed(Runnable subscription) {
+    RuntimeException failure = null;
+    try {
+      subscription.run();
+    } catch (RuntimeException e) {
+      failure = e;
+    }
+    if (replaceable != null && replaceable.isClosed()) {
+      throw new RedisConnectionFailureException(
+          "The subscription has ended because its client was closed, as in a refresh", failure);
+    }
+    if (failure != null) {
+      throw failure;
+    }
   }
 
   @Override

@@ -31,21 +31,25 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   /** The pools can reject a process without a new topology. */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-  private final ClientAccess client;
+  private final RedisFailoverClient bean;
+  private final Consumer<RedisFailoverClient> check;
   private final Scheduler connector = blockingThread("ha-reactive-connector");
   private final Scheduler watcher = blockingThread("ha-reactive-watcher");
   private final Set<MasterChannel> channels = ConcurrentHashMap.newKeySet();
   private final Consumer<Token> onNewToken =
       token -> channels.forEach(channel -> channel.renew(token));
   private final Mono<AdmittedMaster> master;
+  private volatile ClientAccess client;
   private volatile @Nullable AdmittedMaster known;
 
-  MasterChannels(RedisFailoverClient owner) {
-    client = ClientAccess.of(owner).orElseThrow();
+  MasterChannels(RedisFailoverClient bean, Consumer<RedisFailoverClient> check) {
+    this.bean = bean;
+    this.check = check;
+    client = ClientAccess.of((RedisFailoverClient) Proxies.target(bean)).orElseThrow();
     // Concurrent subscribers share one search.
     master = Mono.fromCallable(this::awaitMaster).subscribeOn(connector).cache(Duration.ZERO);
     tokens().ifPresent(tokens -> tokens.addPostAuthenticationHook(onNewToken));
-    watcher.schedule(() -> watch(owner));
+    watcher.schedule(this::watch);
   }
 
   /** The application's own tasks could occupy all threads of Reactor's shared scheduler. */
@@ -69,10 +73,26 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   private AdmittedMaster awaitMaster() {
     AdmittedMaster found = known;
     if (found == null || !found.isCurrent()) {
+      if (client.isClosed() && Proxies.isDynamic(bean)) {
+        useSuccessor();
+      }
       found = client.awaitMaster();
       known = found;
     }
     return found;
+  }
+
+  private void useSuccessor() {
+    RedisFailoverClient next = (RedisFailoverClient) Proxies.target(bean);
+    check.accept(next);
+    if (next.database() != config().getDatabase()) {
+      throw new JedisException(
+          "Reactive connections cannot move from database %d to %d in a refresh. Restart the application"
+              .formatted(config().getDatabase(), next.database()));
+    }
+    tokens().ifPresent(tokens -> tokens.removePostAuthenticationHook(onNewToken));
+    client = ClientAccess.of(next).orElseThrow();
+    tokens().ifPresent(tokens -> tokens.addPostAuthenticationHook(onNewToken));
   }
 
   /** Makes the client check the master again before the next channel connects. */
@@ -88,13 +108,18 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
     channel.closeFuture().addListener(closed -> channels.remove(handler));
   }
 
-  private void watch(RedisFailoverClient owner) {
+  private void watch() {
     try {
-      while (!owner.isClosed() && !watcher.isDisposed()) {
+      while ((!client.isClosed() || Proxies.isDynamic(bean)) && !watcher.isDisposed()) {
         try {
-          TopologySnapshot.Version seen = client.topology().current().version();
+          ClientAccess watched = client;
+          TopologySnapshot.Version seen = watched.topology().current().version();
           channels.stream().filter(MasterChannel::isOutdated).forEach(MasterChannel::abort);
-          client.topology().awaitNewerThan(seen, CHECK_INTERVAL);
+          if (watched.isClosed()) {
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos()); // A reconnection finds its successor.
+          } else {
+            watched.topology().awaitNewerThan(seen, CHECK_INTERVAL);
+          }
         } catch (OutOfMemoryError e) {
           LockSupport.parkNanos(CHECK_INTERVAL.toNanos()); // The next round repeats the check.
         }

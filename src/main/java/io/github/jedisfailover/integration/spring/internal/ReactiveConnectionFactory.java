@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -36,19 +37,25 @@ import org.springframework.util.StringUtils;
  * would use a {@code RedisConnectionFactory} for blocking calls and cache writes too.
  */
 @NullMarked
-public final class ReactiveConnectionFactory
+public class ReactiveConnectionFactory
     implements ReactiveRedisConnectionFactory, SmartLifecycle, DisposableBean {
   private final MasterChannels channels;
   private final ClientResources resources;
   private final LettuceConnectionFactory lettuce;
 
+  /**
+   * @param check throws if Lettuce cannot serve a client that a refresh has created
+   */
   public ReactiveConnectionFactory(
-      RedisFailoverClient client, Duration commandTimeout, BeanFactory beans) {
+      RedisFailoverClient client,
+      Consumer<RedisFailoverClient> check,
+      Duration commandTimeout,
+      BeanFactory beans) {
     LettuceClientConfiguration.LettuceClientConfigurationBuilder settings =
         LettuceClientConfiguration.builder();
     settings.commandTimeout(commandTimeout);
     ClientResources boot = beans.getBeanProvider(ClientResources.class).getIfUnique();
-    channels = new MasterChannels(client);
+    channels = new MasterChannels(client, check);
     resources = resources(channels, boot);
     Optional.ofNullable(channels.config().getClientName())
         .filter(StringUtils::hasText)

@@ -35,4 +35,6 @@ public interface ClientAccess {
 
   /** Returns the protocol of all connections. */
   RedisProtocol protocol();
+
+  boolean isClosed();
 }

@@ -112,6 +112,11 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   }
 
   @Override
+  public boolean isClosed() {
+    return connections.context().closed().getAsBoolean();
+  }
+
+  @Override
   public void close() {
     onClose.run();
   }

@@ -90,6 +90,11 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   }
 
   @Override
+  public boolean isClosed() {
+    return context.closed().getAsBoolean();
+  }
+
+  @Override
   public void close() {
     IOUtils.closeQuietly(executor);
   }

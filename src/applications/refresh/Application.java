@@ -1,0 +1,90 @@
+package refresh;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.session.Session;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.data.redis.config.annotation.web.http.RedisHttpSessionConfiguration;
+
+/** Moves its client to the next database with each refresh, while another thread uses it. */
+@SpringBootApplication
+@EnableCaching
+@Import(RedisHttpSessionConfiguration.class)
+public class Application {
+  private static final int REFRESHES = 12;
+
+  @Bean
+  @RefreshScope
+  @ConditionalOnProperty("own-client")
+  RedisFailoverClient client(Environment environment, MeterRegistry meters) {
+    return RedisFailoverClient.builder()
+        .uri(environment.getRequiredProperty("jedis-failover.uri"))
+        .settings(Map.of("database", environment.getProperty("jedis-failover.database", "0")))
+        .metrics(new MicrometerFailoverMetrics(meters))
+        .build();
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    try (var context = SpringApplication.run(Application.class, arguments)) {
+      AtomicBoolean done = new AtomicBoolean();
+      Thread load = new Thread(() -> load(context.getBean(StringRedisTemplate.class), done));
+      load.setDaemon(true);
+      load.start();
+      for (int database = 1; database <= REFRESHES; database++) {
+        context
+            .getEnvironment()
+            .getPropertySources()
+            .addFirst(new MapPropertySource("next", Map.of("jedis-failover.database", database)));
+        context.getBean(ContextRefresher.class).refresh();
+        use(context);
+      }
+      done.set(true);
+      load.join();
+    }
+  }
+
+  private static void load(StringRedisTemplate template, AtomicBoolean done) {
+    while (!done.get()) {
+      try {
+        template.hasKey("key");
+      } catch (BeanCreationException e) {
+        System.out.println("FAILED START " + e.getMostSpecificCause());
+      } catch (RuntimeException e) {
+        System.out.println("INTERRUPTED " + e);
+      }
+    }
+  }
+
+  private static void use(ConfigurableApplicationContext context) throws Exception {
+    context.getBean(StringRedisTemplate.class).opsForValue().set("key", "value");
+    context.getBean(CacheManager.class).getCache("things").putIfAbsent("key", "cached");
+    save((SessionRepository<?>) context.getBean(SessionRepository.class));
+    Object indicator = context.getBean("jedisFailoverHealthContributor");
+    Object health = indicator.getClass().getMethod("health").invoke(indicator);
+    System.out.printf(
+        "STATE %s with %d gauges%n",
+        health.getClass().getMethod("getStatus").invoke(health),
+        context.getBean(MeterRegistry.class).find("jedis.failover.nodes").gauges().size());
+  }
+
+  private static <S extends Session> void save(SessionRepository<S> sessions) {
+    sessions.save(sessions.createSession());
+  }
+}
