@@ -3,6 +3,8 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -14,6 +16,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Stops the startup if {@code jedis-failover.*} properties are set but do not activate {@link
@@ -26,6 +29,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(JedisFailoverProperties.class)
 @NullMarked
 final class UnusedSettingsAutoConfiguration {
+  private static final Logger log = LoggerFactory.getLogger(UnusedSettingsAutoConfiguration.class);
+
   /** Spring Boot calls this constructor. */
   UnusedSettingsAutoConfiguration() {}
 
@@ -64,6 +69,10 @@ final class UnusedSettingsAutoConfiguration {
                   + ". Set jedis-failover.nodes, jedis-failover.sentinels or jedis-failover.uri, or"
                   + " set jedis-failover.enabled to false."),
           boot.ignoredBeside(new SettingValues()));
+    } else if (!ClassUtils.isPresent(AotClientCheck.FACTORY, beans.getBeanClassLoader())) {
+      log.warn(
+          "The jedis-failover properties create no client because Spring Data Redis is missing."
+              + " Add spring-boot-starter-data-redis, or define a client bean");
     }
   }
 }

@@ -252,6 +252,17 @@ class MisplacedSettingsIT {
   }
 
   @Test
+  void addressesWithoutSpringDataAreReported() {
+    try (LogLines log = LogLines.from(Level.WARN)) {
+      application("jedis-failover.nodes=" + redis)
+          .withClassLoader(new FilteredClassLoader("org.springframework.data.redis"))
+          .run(context -> assertThat(context).hasNotFailed());
+
+      assertThat(log.with("Add spring-boot-starter-data-redis")).hasSize(1);
+    }
+  }
+
+  @Test
   void aFailingPropertySourceDoesNotStopTheStart() {
     var failing =
         new MapPropertySource("failing", Map.of("encrypted", "")) {
