@@ -79,8 +79,7 @@ final class PromoteCommand implements Callable<Integer> {
     try (Collector collector = new Collector(target)) {
       Facts before = collector.examine(Duration.ZERO);
       if (before.answering().isEmpty()) {
-        throw new ExitException(
-            Exit.UNREACHABLE, "No node is reachable: " + before.nodes().get(0).problem());
+        throw new ExitException(Exit.UNREACHABLE, before.whyNoNodeAnswers());
       }
       unwatched(before);
       Change change = promote(target, before, Collector.identify(before, next), collector);

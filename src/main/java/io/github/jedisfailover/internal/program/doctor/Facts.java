@@ -39,6 +39,9 @@ public record Facts(
     Optional<ElectionFacts> election,
     Map<NodeAddress, NodeAddress> aliases,
     SettleAdvice settle) {
+  static final String PORT_ADVICE =
+      "Use --nodes for Redis servers (usually port 6379) and --sentinels for monitors (usually port 26379).";
+
   /** A process that is known by two addresses counts once, by the one that others name. */
   public Facts {
     List<NodeFacts> announcedFirst = new ArrayList<>(nodes);
@@ -281,5 +284,13 @@ public record Facts(
         && masters().size() == 1
         && monitors().isEmpty()
         && election().isEmpty();
+  }
+
+  /** The error of a command that needs a node, if {@link #answering} is empty. */
+  public String whyNoNodeAnswers() {
+    String problem = nodes.get(0).problem();
+    return "No node is reachable: "
+        + problem
+        + (problem.equals(NodeFacts.NOT_A_SERVER) ? ". " + PORT_ADVICE : "");
   }
 }

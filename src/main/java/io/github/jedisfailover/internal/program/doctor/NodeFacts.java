@@ -32,7 +32,8 @@ public record NodeFacts(
   public static final String SECRET = "(set)";
 
   /** The {@link #problem} of an address whose {@code INFO} has no role. */
-  public static final String NOT_A_SERVER = "this is not a Redis server, but probably a monitor";
+  public static final String NOT_A_SERVER =
+      "this is not a Redis server, but probably a monitor or Sentinel";
 
   public NodeFacts {
     config = Map.copyOf(config);

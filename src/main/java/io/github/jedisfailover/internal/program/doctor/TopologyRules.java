@@ -52,8 +52,7 @@ final class TopologyRules {
             ? "Wrong port: " + problem + "."
             : "The check was rejected with an error: " + problem),
         wrongPort
-            ? "Use --nodes for Redis servers (usually port 6379) and --sentinels for"
-                + " monitors (usually port 26379)."
+            ? Facts.PORT_ADVICE
             : "Check the credentials and their ACL permissions: --user and"
                 + " --password-file for nodes, --sentinel-user and --sentinel-password-file"
                 + " for monitors.");

@@ -31,8 +31,13 @@ class WrongPortIT {
   @Test
   void aMonitorIsGivenAsARedisServer() {
     try (LocalMonitors monitors = LocalMonitors.builder(servers).start()) {
-      assertThat(output("status", "-n", monitors.addresses().get(0).toString()))
-          .contains("not a Redis server, but probably a monitor", "--sentinels for monitors");
+      for (String command : new String[] {"status", "doctor", "switchover", "pause"}) {
+        assertThat(output(command, "-n", monitors.addresses().get(0).toString()))
+            .as(command)
+            .contains(
+                "not a Redis server, but probably a monitor or Sentinel",
+                "--sentinels for monitors");
+      }
     }
   }
 

@@ -35,8 +35,7 @@ public final class LeaderSettings {
   public static ElectionFacts require(
       DeploymentAccess target, Facts facts, Collector collector, String usage) {
     if (facts.answering().isEmpty()) {
-      throw new ExitException(
-          Exit.UNREACHABLE, "No node is reachable: " + facts.nodes().get(0).problem());
+      throw new ExitException(Exit.UNREACHABLE, facts.whyNoNodeAnswers());
     }
     if (facts.isSingleServer() && target.declaresElection()) {
       throw new ExitException(
