@@ -30,10 +30,15 @@ public final class LogLines implements AutoCloseable {
 
   /** Returns the messages that contain the text, in the order in which they were logged. */
   public List<String> with(String text) {
+    return atLeast(Level.TRACE).stream().filter(line -> line.contains(text)).toList();
+  }
+
+  /** Returns the messages at the given level and above, in the order in which they were logged. */
+  public List<String> atLeast(Level level) {
     Log.flush(PATIENCE_MILLIS);
     return List.copyOf(lines.list).stream()
+        .filter(event -> event.getLevel().isGreaterOrEqual(level))
         .map(ILoggingEvent::getFormattedMessage)
-        .filter(line -> line.contains(text))
         .toList();
   }
 

@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.settings.StandaloneMarker;
 import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.View;
 import io.github.jedisfailover.internal.client.execution.Views;
@@ -273,9 +274,9 @@ public final class ClientRuntime implements AutoCloseable {
       cache.start(remaining);
     }
     log.info(
-        "[{}] started: group {}, master {}, reads from {}",
+        "[{}] started: {}master {}, reads from {}",
         config.clientName(),
-        config.masterName(),
+        GroupName.mention(config.clientName(), config.masterName(), "group %s, "),
         addressOf(hub.current()).map(NodeAddress::toString).orElse("none"),
         config.readFrom());
     observation.begin();

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.startup.RunningTime;
 import io.github.jedisfailover.internal.base.startup.StartingThreads;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -158,7 +159,7 @@ final class Startup {
                 || time.elapsedMillis() >= MAX_TIMEOUTS * config.startTimeout().toMillis();
         String refusal = source instanceof BuiltInSource builtIn ? builtIn.refusal() : "";
         if (!refusal.isEmpty() && (expired || !refusal.contains(ServerError.WRONGPASS.name()))) {
-          throw failed(refusal + ".", null);
+          throw failed(servers.explain(refusal) + ".", null);
         }
         if (expired || diagnosing && servers.diagnosis().isPermanent()) {
           StartupDiagnosis diagnosis = servers.diagnosis();
@@ -218,8 +219,8 @@ final class Startup {
   }
 
   private MasterUnavailableException failed(String reason, @Nullable JedisException cause) {
-    String text = "Master group '" + config.masterName() + "': " + reason;
-    log.warn("[{}] {}", config.clientName(), text);
+    String text = GroupName.HEADING.formatted(config.masterName()) + reason;
+    log.warn("[{}] {}", config.clientName(), GroupName.omit(config.clientName(), text));
     return new MasterUnavailableException(text, cause);
   }
 }

@@ -78,7 +78,7 @@ class StartupErrorsIT {
         .contains("0 of 1 monitors are reachable (" + monitor + ": Connection refused)")
         .contains("This client runs no monitor because 'listen' is not set")
         .doesNotContain("Nodes");
-    assertThat(log.with("cannot get the topology of 'mymaster': 0 of 1 monitors"))
+    assertThat(log.with("cannot get the topology: 0 of 1 monitors"))
         .singleElement()
         .asString()
         .contains(monitor + ": Connection refused");
@@ -480,7 +480,7 @@ class StartupErrorsIT {
 
   /** The line of the component that looks for the master, not that of the failed start. */
   private void awaitWarning(Mode mode, String cause) {
-    String line = mode == Mode.OWN_MONITOR ? "cannot find the master of" : "no master is known";
+    String line = mode == Mode.OWN_MONITOR ? "cannot find the master yet" : "no master is known";
     await().until(() -> log.with(line).stream().anyMatch(l -> l.contains(cause)));
   }
 

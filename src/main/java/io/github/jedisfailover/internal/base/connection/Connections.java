@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -13,21 +14,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** What all links and voter clients do with a Jedis connection. */
 public final class Connections {
-  /** Follows the address of a configured node that turned out to be a monitor. */
-  public static final String NOT_A_NODE = "a monitor or Sentinel, not a Redis server";
-
   private Connections() {}
-
-  /** {@code standalone}, {@code cluster} or {@code sentinel}. Valkey has renamed the field. */
-  public static String mode(NodeInfo info) {
-    String mode = info.field("redis_mode");
-    return mode.isEmpty() ? info.field("server_mode") : mode;
-  }
-
-  /** Whether this reply to INFO comes from a monitor or a Sentinel. */
-  public static boolean isMonitor(NodeInfo info) {
-    return mode(info).equals("sentinel");
-  }
 
   /**
    * Returns the reply to INFO if it comes from a Redis server.
@@ -35,8 +22,8 @@ public final class Connections {
    * @throws JedisException if it comes from a monitor
    */
   public static String requireNode(String info) {
-    if (isMonitor(NodeInfo.parse(info))) {
-      throw new JedisException(NOT_A_NODE);
+    if (NodeInfo.parse(info).sentinel()) {
+      throw new JedisException(SentinelAsNode.KIND);
     }
     return info;
   }

@@ -20,6 +20,7 @@ import redis.clients.jedis.authentication.AuthXManager;
  */
 public final class LinkConfig implements JedisClientConfig {
   private final JedisClientConfig user;
+  private final JedisClientConfig credentials;
   private final String clientName;
   private final int connectMillis;
   private final int socketMillis;
@@ -27,10 +28,25 @@ public final class LinkConfig implements JedisClientConfig {
   /** Timeouts in milliseconds. */
   public LinkConfig(
       JedisClientConfig user, String clientName, int connectMillis, int socketMillis) {
+    this(user, user, clientName, connectMillis, socketMillis);
+  }
+
+  private LinkConfig(
+      JedisClientConfig user,
+      JedisClientConfig credentials,
+      String clientName,
+      int connectMillis,
+      int socketMillis) {
     this.user = user;
+    this.credentials = credentials;
     this.clientName = clientName;
     this.connectMillis = connectMillis;
     this.socketMillis = socketMillis;
+  }
+
+  /** The TLS settings and the address mapper, without credentials and without a name. */
+  public static LinkConfig anonymous(JedisClientConfig user, int timeoutMillis) {
+    return new LinkConfig(user, new JedisClientConfig() {}, null, timeoutMillis, timeoutMillis);
   }
 
   /** As Sentinel names its connections: people find them in CLIENT LIST. */
@@ -66,22 +82,22 @@ public final class LinkConfig implements JedisClientConfig {
 
   @Override
   public String getUser() {
-    return user.getUser();
+    return credentials.getUser();
   }
 
   @Override
   public String getPassword() {
-    return user.getPassword();
+    return credentials.getPassword();
   }
 
   @Override
   public Supplier<RedisCredentials> getCredentialsProvider() {
-    return user.getCredentialsProvider();
+    return credentials.getCredentialsProvider();
   }
 
   @Override
   public AuthXManager getAuthXManager() {
-    return user.getAuthXManager();
+    return credentials.getAuthXManager();
   }
 
   @Override

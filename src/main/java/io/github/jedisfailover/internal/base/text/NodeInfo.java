@@ -166,6 +166,17 @@ public final class NodeInfo {
         && text().lines().anyMatch(line -> line.matches("module:name=(?!vectorset,|lua,).*"));
   }
 
+  /** Returns {@code standalone}, {@code cluster} or {@code sentinel}. Valkey renames the field. */
+  public String mode() {
+    String mode = field("redis_mode");
+    return mode.isEmpty() ? field("server_mode") : mode;
+  }
+
+  /** Whether this reply comes from a Sentinel or a monitor. */
+  public boolean sentinel() {
+    return mode().equals("sentinel");
+  }
+
   /** Returns the run ID, which changes with each restart. */
   public String runId() {
     return field("run_id");

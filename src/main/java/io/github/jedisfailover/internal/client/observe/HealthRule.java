@@ -146,9 +146,7 @@ final class HealthRule {
       down.add("The client has no usable server. Calls block until callTimeout and then fail.");
     } else if (master.isEmpty()) {
       down.add(
-          "No master of group '"
-              + seen.masterName()
-              + "' is known. Writes block until callTimeout and then fail. Check that"
+          "No master is known. Writes block until callTimeout and then fail. Check that"
               + (seen.opinions().voters().isEmpty() ? "" : " the monitors are running and that")
               + " a reachable node reports role:master in"
               + " INFO replication.");

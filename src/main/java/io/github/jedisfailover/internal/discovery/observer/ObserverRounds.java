@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterEvents;
@@ -165,9 +166,9 @@ final class ObserverRounds {
     if (warnings.due(clock.millis())) {
       String reasons = polls.reasons();
       log.warn(
-          "[{}] cannot get the topology of '{}': {} of {} monitors report a master ({})",
+          "[{}] cannot get the topology{}: {} of {} monitors report a master ({})",
           group.clientName(),
-          group.masterName(),
+          GroupName.mention(group.clientName(), group.masterName(), " of '%s'"),
           answers.size(),
           voters,
           reasons.isEmpty()

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -162,9 +163,9 @@ public final class SentinelPort implements AutoCloseable {
     peerLookups.forEach(peer -> threads.startLasting("sentinel-port-peer", peer::run));
     listener.start();
     log.info(
-        "[{}] The Sentinel port for '{}' listens on {}",
+        "[{}] The Sentinel port{} listens on {}",
         threads.owner(),
-        name,
+        GroupName.mention(threads.owner(), name, " for '%s'"),
         sockets.doors().stream().map(SentinelPort::describe).toList());
   }
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.single;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
@@ -85,10 +86,10 @@ final class StandaloneCheck {
   }
 
   private String objection(Connection connection, NodeInfo info) {
-    if (Connections.isMonitor(info)) {
-      return "it is " + Connections.NOT_A_NODE + ". List the Redis servers in 'nodes'";
+    if (info.sentinel()) {
+      return "it " + SentinelAsNode.PROBLEM;
     }
-    if (Connections.mode(info).equals("cluster")) {
+    if (info.mode().equals("cluster")) {
       return "it is a Redis Cluster node, which is not supported. Use a standalone server";
     }
     if (info.replica() || !info.master() && isReplicaByHello(connection)) {

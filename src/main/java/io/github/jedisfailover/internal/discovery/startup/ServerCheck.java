@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.connection.LocalConnectException;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -34,6 +35,7 @@ final class ServerCheck implements AutoCloseable {
   private final JedisClientConfig login;
   private final Predicate<Throwable> permanent;
   private final BriefTalks connections;
+  private final BriefTalks anonymous;
   private volatile boolean closed;
 
   /**
@@ -44,6 +46,7 @@ final class ServerCheck implements AutoCloseable {
     this.permanent = permanent;
     this.connections =
         new BriefTalks(new LinkConfig(login, client, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
+    this.anonymous = new BriefTalks(LinkConfig.anonymous(login, TIMEOUT_MILLIS));
   }
 
   /** Empty unless the client uses TLS and the server does not. Faster than a failing handshake. */
@@ -60,7 +63,41 @@ final class ServerCheck implements AutoCloseable {
   }
 
   ServerDiagnosis node(NodeAddress node) {
-    return check(node, connection -> node(node, connection));
+    ServerDiagnosis found = check(node, connection -> node(node, connection));
+    if (found.failure() instanceof JedisDataException && isSentinel(node)) {
+      // A rejected login remains one, so that calls fail at once if the start does not wait.
+      State state = found.state() == State.REJECTED ? State.REJECTED : State.WRONG_KIND;
+      return sentinel(node, state, found.failure());
+    }
+    return found;
+  }
+
+  /**
+   * Recognizes a Sentinel without a login, because it rarely has the password of the nodes. Redis
+   * reports an unknown command before it demands a password. Valkey 9 does not.
+   */
+  boolean isSentinel(NodeAddress server) {
+    try {
+      return anonymous.ask(
+          server, c -> !knows(c, Command.DBSIZE) && knows(c, Command.SENTINEL, "MYID"));
+    } catch (JedisException e) {
+      return false;
+    }
+  }
+
+  private static boolean knows(Connection connection, Command command, String... arguments) {
+    try {
+      Connections.reply(connection, command, arguments);
+      return true;
+    } catch (JedisDataException e) {
+      return ServerError.of(e) != ServerError.UNKNOWN_COMMAND;
+    }
+  }
+
+  private static ServerDiagnosis sentinel(
+      NodeAddress node, State state, @Nullable JedisException failure) {
+    return new ServerDiagnosis(
+        node, state, SentinelAsNode.KIND, SentinelAsNode.ADVICE, failure, Set.of());
   }
 
   /**
@@ -130,12 +167,10 @@ final class ServerCheck implements AutoCloseable {
 
   private static ServerDiagnosis node(NodeAddress node, Connection connection) {
     NodeInfo info = NodeInfo.parse(Connections.ask(connection, Command.INFO));
-    if (Connections.isMonitor(info)) {
-      String advice = "List the addresses of the Redis servers in 'nodes'";
-      return new ServerDiagnosis(
-          node, State.WRONG_KIND, Connections.NOT_A_NODE, advice, null, Set.of());
+    if (info.sentinel()) {
+      return sentinel(node, State.WRONG_KIND, null);
     }
-    if (Connections.mode(info).equals("cluster")) {
+    if (info.mode().equals("cluster")) {
       return new ServerDiagnosis(node, State.OTHER, "a Redis Cluster node, which is not supported");
     }
     String role = info.masterAddress().map(master -> "a replica of " + master).orElse("a master");
@@ -189,5 +224,6 @@ final class ServerCheck implements AutoCloseable {
   public void close() {
     closed = true;
     connections.close();
+    anonymous.close();
   }
 }

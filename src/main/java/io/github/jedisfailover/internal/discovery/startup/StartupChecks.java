@@ -5,6 +5,8 @@ import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
@@ -94,6 +96,18 @@ public final class StartupChecks implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns the source's refusal, unless a Sentinel among the nodes explains a failed login. */
+  public String explain(String refusal) {
+    boolean login =
+        refusal.contains(ServerError.NOAUTH.name())
+            || refusal.contains(ServerError.WRONGPASS.name());
+    return config.nodes().stream()
+        .filter(node -> login && nodeCheck.isSentinel(node))
+        .findFirst()
+        .map(SentinelAsNode::describe)
+        .orElse(refusal);
   }
 
   /** The results of the latest checks. */

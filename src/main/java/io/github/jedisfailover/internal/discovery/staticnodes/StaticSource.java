@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.NodeOrders;
 import io.github.jedisfailover.internal.discovery.NodeWord;
@@ -37,6 +38,7 @@ public final class StaticSource implements BuiltInSource {
 
   private final ClosableGate gate = new ClosableGate();
   private final AtomicBoolean promoting = new AtomicBoolean();
+  private final AtomicBoolean warnedOfSentinel = new AtomicBoolean();
   private final MonotonicClock clock;
   private final DaemonThreads threads;
   private final NodeOrders orders;
@@ -104,6 +106,9 @@ public final class StaticSource implements BuiltInSource {
     boolean alone = gate.call(board::nodes).size() == 1;
     Optional<NodeWord> word = orders.ask(node, alone, reason -> failures.put(node, reason));
     word.ifPresent(w -> failures.remove(node));
+    if (SentinelAsNode.KIND.equals(failures.get(node)) && !warnedOfSentinel.getAndSet(true)) {
+      log.warn("[{}] {}", threads.owner(), SentinelAsNode.describe(node));
+    }
     return word;
   }
 

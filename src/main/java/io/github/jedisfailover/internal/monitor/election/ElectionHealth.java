@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.context.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.follower.Follower;
 import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
@@ -72,7 +74,7 @@ final class ElectionHealth {
     }
     String subject = verdict.problem().isEmpty() ? warning : verdict.subject();
     if (!warning.isEmpty() && !subject.equals(loggedSubject)) {
-      context.log(CoreAction.Level.WARNING, context.settings().name() + ": " + warning);
+      logProblem(warning);
     }
     loggedSubject = subject;
     logShortage(readiness);
@@ -98,6 +100,14 @@ final class ElectionHealth {
     }
   }
 
+  private void logProblem(String problem) {
+    if (problem.startsWith(FoundingRule.AWAITS_REPLICAS)) {
+      context.log(CoreAction.Level.NOTICE, problem);
+    } else if (!problem.endsWith(SentinelAsNode.PROBLEM)) { // The survey has logged that.
+      context.log(CoreAction.Level.WARNING, problem);
+    }
+  }
+
   /** Whether other monitors still have their quorum cannot be seen from here. */
   private String failoverDoubt(boolean managed) {
     if (managed) {
@@ -112,7 +122,7 @@ final class ElectionHealth {
       loggedManagers = "";
     } else if (!remark.isEmpty() && !remark.equals(loggedManagers)) {
       loggedManagers = remark;
-      context.log(CoreAction.Level.WARNING, context.settings().name() + ": " + remark);
+      context.log(CoreAction.Level.WARNING, remark);
     }
   }
 
@@ -126,16 +136,13 @@ final class ElectionHealth {
       shortSince = Context.NEVER;
       if (shortageLogged && readiness.obstacles().isEmpty()) {
         shortageLogged = false;
-        context.log(
-            CoreAction.Level.NOTICE, context.settings().name() + ": A failover is possible again");
+        context.log(CoreAction.Level.NOTICE, "A failover is possible again");
       }
     } else if (shortSince == Context.NEVER) {
       shortSince = context.now();
     } else if (!shortageLogged && context.now() - shortSince >= LOG_DELAY_MILLIS) {
       shortageLogged = true;
-      context.log(
-          CoreAction.Level.WARNING,
-          context.settings().name() + ": No failover is possible. " + shortage);
+      context.log(CoreAction.Level.WARNING, "No failover is possible. " + shortage);
     }
   }
 

@@ -231,7 +231,7 @@ public final class ElectionRuntime implements AutoCloseable {
     } else if (action instanceof CoreAction.Note note) {
       reports.note(
           new CoreAction.Note(
-              note.level(), settleAdvice().complete(note.text()), note.sentinels()));
+              note.level(), note.group(), settleAdvice().complete(note.text()), note.sentinels()));
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       orders.answer(answer.ticket(), answer.result());
     } else {

@@ -60,9 +60,9 @@ final class EventReports {
     if (note.sentinels()) {
       sentinel.debug("[{}] {}", owner, note.text());
     } else if (note.level() == CoreAction.Level.WARNING) {
-      log.warn("[{}] {}", owner, note.text());
+      log.warn("[{}] {}", owner, note.line(owner));
     } else {
-      log.info("[{}] {}", owner, note.text());
+      log.info("[{}] {}", owner, note.line(owner));
     }
   }
 }

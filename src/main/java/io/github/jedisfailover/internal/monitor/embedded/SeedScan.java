@@ -7,6 +7,8 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.GroupName;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
@@ -85,11 +87,8 @@ final class SeedScan implements Runnable {
       if (decision.master() != null) {
         NodeAddress master = names.among(seeds, decision.master()); // replicas may have named it
         log.info(
-            "[{}] the master of '{}' is {}: {}",
-            threads.owner(),
-            masterName,
-            master,
-            decision.reason());
+            "[{}] the master{} is {}: {}", threads.owner(), ofGroup(), master, decision.reason());
+        warnOfSentinel(seeds, failures);
         found.accept(master, seeds, decision.certain());
         return;
       }
@@ -103,12 +102,23 @@ final class SeedScan implements Runnable {
     }
   }
 
+  private String ofGroup() {
+    return GroupName.mention(threads.owner(), masterName, " of '%s'");
+  }
+
+  private void warnOfSentinel(List<NodeAddress> seeds, Map<NodeAddress, String> failures) {
+    seeds.stream()
+        .filter(seed -> SentinelAsNode.KIND.equals(failures.get(seed)))
+        .findFirst()
+        .ifPresent(seed -> log.warn("[{}] {}", threads.owner(), SentinelAsNode.describe(seed)));
+  }
+
   private void warn(String reason, List<NodeAddress> seeds, Map<NodeAddress, String> failures) {
     if (warnings.due(clock.millis())) {
       log.warn(
-          "[{}] cannot find the master of '{}' yet: {} (nodes: {})",
+          "[{}] cannot find the master{} yet: {} (nodes: {})",
           threads.owner(),
-          masterName,
+          ofGroup(),
           reason,
           seeds.stream()
               .map(

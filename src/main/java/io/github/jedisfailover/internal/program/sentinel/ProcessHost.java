@@ -141,7 +141,7 @@ final class ProcessHost implements MonitorHost {
 
   @Override
   public void note(CoreAction.Note note) {
-    process.log(note.level(), note.text());
+    process.log(note.level(), note.line(""));
   }
 
   /** Does nothing, because a standalone process has no client in its JVM. */

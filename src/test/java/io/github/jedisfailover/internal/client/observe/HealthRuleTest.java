@@ -195,7 +195,7 @@ class HealthRuleTest {
     HealthReport report = judge(voters(2, true, true, true), false, REPLICA);
     assertThat(report.status()).isEqualTo(HealthStatus.DOWN);
     assertThat(report.isServing()).isFalse();
-    assertThat(report.reasons()).singleElement().asString().contains("No master of group 'm'");
+    assertThat(report.reasons()).singleElement().asString().contains("No master is known");
   }
 
   @Test

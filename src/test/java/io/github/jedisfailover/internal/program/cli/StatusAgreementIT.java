@@ -57,7 +57,7 @@ class StatusAgreementIT {
 
     eventually(
         () -> {
-          assertLogAndHealth("1 of 3 monitors of mymaster can vote: no failover possible", SETTLE);
+          assertLogAndHealth("1 of 3 monitors can vote: no failover possible", SETTLE);
           assertCommandLine(
               "quorum-unreachable", "No failover is possible with a quorum of 2", SETTLE);
           assertThat(ckquorum()).startsWith("NOQUORUM 1 usable").endsWith("authorize a failover");
@@ -75,8 +75,7 @@ class StatusAgreementIT {
     missing.stop();
     watch();
 
-    awaitObstacle(
-        "0 of 3 monitors of mymaster can vote: no failover possible", "Start the missing monitors");
+    awaitObstacle("0 of 3 monitors can vote: no failover possible", "Start the missing monitors");
     eventually(() -> assertLogAndHealth("waits for [" + missing + "]", "all monitors must answer"));
     assertThat(log.with("A failover is possible")).isEmpty();
 

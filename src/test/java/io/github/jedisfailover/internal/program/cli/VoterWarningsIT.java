@@ -55,7 +55,7 @@ class VoterWarningsIT {
       monitors.voters().subList(1, 3).forEach(LocalVoter::stop);
       awaitLogLineAndHealthReason(
           client,
-          "1 of 3 monitors of mymaster can vote: no failover possible",
+          "1 of 3 monitors can vote: no failover possible",
           "1 of 3 monitors can vote, and a failover needs 2. No failover is possible");
       assertThat(client.health().isServing()).isTrue();
     }
@@ -69,7 +69,7 @@ class VoterWarningsIT {
       String stranger = others.addresses().get(0).toString();
       awaitLogLineAndHealthReason(
           client,
-          stranger + " also votes on mymaster but is not in this monitor's list",
+          stranger + " also votes on this group but is not in this monitor's list",
           "Monitor " + stranger + " is not in this JVM's list of monitors");
       String both = monitors.addresses().get(0) + "," + stranger;
       assertThat(Printed.here("doctor", "-s", both, "--sample=0", "--json").json().toString())

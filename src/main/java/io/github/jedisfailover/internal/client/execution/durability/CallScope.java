@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
@@ -73,7 +74,7 @@ public interface CallScope {
 
   /** The beginning of each exception message. */
   default String messagePrefix() {
-    return "Master group '" + config().masterName() + "': ";
+    return GroupName.HEADING.formatted(config().masterName());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.stats;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -64,7 +65,7 @@ final class FailedCalls {
         "[{}] failed calls since the last report: {}. Latest failure: {}",
         client,
         unlogged,
-        last.getLast().text());
+        GroupName.omit(client, String.valueOf(last.getLast().text())));
     unlogged = 0;
   }
 

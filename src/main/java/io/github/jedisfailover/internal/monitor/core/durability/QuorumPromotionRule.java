@@ -328,12 +328,10 @@ public final class QuorumPromotionRule {
   public void warnOfUncertainPromotion(Group g) {
     String text =
         String.format(
-            "Promoting %s in %s although too few replicas answer, because 'whenUncertain'"
+            "Promoting %s although too few replicas answer, because 'whenUncertain'"
                 + " is promote. Acknowledged writes may be lost. They are counted as discarded"
                 + " when %s returns",
-            Objects.requireNonNull(g.failover().promoted()).address(),
-            g.name(),
-            g.master().address());
-    s.logWarning(text);
+            Objects.requireNonNull(g.failover().promoted()).address(), g.master().address());
+    s.logWarning(g, text);
   }
 }

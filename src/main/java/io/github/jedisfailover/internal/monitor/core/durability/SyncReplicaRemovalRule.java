@@ -71,8 +71,8 @@ public final class SyncReplicaRemovalRule {
     a.pending.keySet().removeAll(gone);
     s.persist();
     String text =
-        "Removed %s from the replicas of %s, because other replicas have all writes that were acknowledged there"
-            .formatted(gone, g.name());
-    s.log(text);
+        "Removed %s from the replicas, because other replicas have all writes that were acknowledged there"
+            .formatted(gone);
+    s.log(g, text);
   }
 }

@@ -56,8 +56,9 @@ public final class EpochRenewalRule {
     g.election.endBackoff();
     s.persist();
     s.log(
-        "%s remains the master of %s, and its replicas replicate from it again (epoch %s)"
-            .formatted(g.master().address(), g.name(), g.configEpoch()));
+        g,
+        "%s remains the master, and its replicas replicate from it again (epoch %s)"
+            .formatted(g.master().address(), g.configEpoch()));
     hellos.sayNow(g);
   }
 

@@ -135,7 +135,7 @@ public final class FailoverFlow {
     } else if (g.election.reportBackoff()) {
       long wait = g.election.backoffSince() + 2 * g.settings.failoverTimeoutMillis() - s.now;
       String text = "Next failover delay: I will not start a failover of %s within %s ms";
-      s.act(new CoreAction.Note(CoreAction.Level.NOTICE, text.formatted(g.name(), wait), true));
+      s.act(new CoreAction.Note(CoreAction.Level.NOTICE, "", text.formatted(g.name(), wait), true));
     }
   }
 
@@ -143,7 +143,7 @@ public final class FailoverFlow {
   public void force(Group g, Trigger trigger, Optional<NodeAddress> wanted) {
     s.act(
         new CoreAction.Note(
-            CoreAction.Level.NOTICE, "Executing user requested FAILOVER of " + g.name(), true));
+            CoreAction.Level.NOTICE, "", "Executing user requested FAILOVER of " + g.name(), true));
     election.stand(g, trigger, wanted);
   }
 

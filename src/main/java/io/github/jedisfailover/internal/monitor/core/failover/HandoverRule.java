@@ -61,7 +61,7 @@ public final class HandoverRule {
       if (!in.refusal().isEmpty()) {
         String text =
             in.target().address() + " rejected CLIENT PAUSE for the switchover: " + in.refusal();
-        s.logWarning(text);
+        s.logWarning(g, text);
       }
     }
   }

@@ -118,7 +118,7 @@ public final class ReadinessRule {
       long since = g.remarks.computeIfAbsent(remark, any -> s.now);
       if (since <= s.now - (urgent ? CHECK_PERIOD_MILLIS : LOG_DELAY_MILLIS)) {
         g.remarks.put(remark, LOGGED);
-        s.logWarning(g.name() + ": " + settleAdvice(g).complete(remark));
+        s.logWarning(g, settleAdvice(g).complete(remark));
       }
       pending |= g.remarks.getOrDefault(remark, since) != LOGGED;
     }
@@ -128,9 +128,9 @@ public final class ReadinessRule {
         g.remarks.remove(remark);
         String state = readiness.obstacles().isEmpty() ? "possible" : "not possible";
         String text =
-            "%s: No longer true: %s. A failover is %s"
-                .formatted(g.name(), ReadinessFields.parse(remark).text(), state);
-        s.log(text);
+            "No longer true: %s. A failover is %s"
+                .formatted(ReadinessFields.parse(remark).text(), state);
+        s.log(g, text);
       }
     }
   }

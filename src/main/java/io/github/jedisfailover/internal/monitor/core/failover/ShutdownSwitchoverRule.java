@@ -44,7 +44,7 @@ public final class ShutdownSwitchoverRule {
             .map(WatchedNode::address);
     FailureTable.Replicas replicas = new FailureTable.Replicas(Set.of(), 0, next.isPresent());
     if (table.with(replicas).verdict() == FailureTable.Verdict.STOPPING) {
-      s.log("Master " + g.master().address() + " is shutting down, so a switchover begins");
+      s.log(g, "Master " + g.master().address() + " is shutting down, so a switchover begins");
       flow.switchOver(g, next);
     }
   }

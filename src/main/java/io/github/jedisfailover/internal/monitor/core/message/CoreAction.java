@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Periods;
@@ -73,11 +74,17 @@ public sealed interface CoreAction {
   /**
    * A line for the log that is no event.
    *
+   * @param group the name of the group that the text concerns and does not name; empty if none
    * @param sentinels whether it is Redis Sentinel's, in its words
    */
-  record Note(Level level, String text, boolean sentinels) implements Unconditional {
-    public Note(Level level, String text) {
-      this(level, text, false);
+  record Note(Level level, String group, String text, boolean sentinels) implements Unconditional {
+    public Note(Level level, String group, String text) {
+      this(level, group, text, false);
+    }
+
+    /** The text after the group's name, unless the log's prefix is that name. */
+    public String line(String prefix) {
+      return group.isEmpty() ? text : GroupName.mention(prefix, group, "%s: ") + text;
     }
   }
 

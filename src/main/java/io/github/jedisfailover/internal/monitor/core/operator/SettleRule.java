@@ -54,7 +54,7 @@ public final class SettleRule {
     } else if (s.tilt && node == g.master() && !node.reportsMaster()) {
       return Optional.of("INPROG this monitor is in TILT mode after a pause, and promotes no node");
     }
-    s.logWarning("An operator has chosen " + known + " as the master of " + g.name());
+    s.logWarning(g, "An operator has chosen " + known + " as the master");
     flow.giveUp(g);
     election.leap(g);
     if (node == g.master()) {

@@ -79,6 +79,7 @@ public final class SuspicionRule {
             ? "rejects this monitor's connections (" + link.lostBy() + ")"
             : "does not answer this monitor, but a replica reaches it";
     s.logWarning(
+        g,
         "Master %s %s. It is alive and is not replaced. Check the network, the credentials and maxclients"
             .formatted(g.master().address(), reason));
     g.suspicion.keptAt = s.now;

@@ -94,11 +94,10 @@ public final class VoterWatch {
     return absent.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%d of %d monitors of %s can vote%s, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
+            "%d of %d monitors can vote%s, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
                 .formatted(
                     available(g),
                     s.voters(g),
-                    g.name(),
                     Kind.TOO_FEW_VOTERS.phrase,
                     needed(g),
                     String.join(", ", absent),
@@ -137,10 +136,11 @@ public final class VoterWatch {
     if (peer.missed) {
       String reason = peer.link.up() ? "" : peer.link.lostBy();
       s.logWarning(
+          g,
           "%s does not answer%s: %s, and a failover needs %d. Start that monitor, or check the network"
               .formatted(voter, reason.isEmpty() ? "" : " (" + reason + ")", count, needed(g)));
     } else {
-      s.log(voter + " is back: " + count);
+      s.log(g, voter + " is back: " + count);
     }
   }
 
@@ -153,8 +153,9 @@ public final class VoterWatch {
     }
     if (g.strangers.put(from, s.now) == null) {
       s.logWarning(
-          "Monitor %s also votes on %s but is not in this monitor's list. Different lists can elect two masters (split brain). Configure the same 'monitors' in all JVMs"
-              .formatted(from, g.name()));
+          g,
+          "Monitor %s also votes on this group but is not in this monitor's list. Different lists can elect two masters (split brain). Configure the same 'monitors' in all JVMs"
+              .formatted(from));
     }
   }
 }

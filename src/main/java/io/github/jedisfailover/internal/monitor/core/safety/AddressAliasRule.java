@@ -82,7 +82,7 @@ public final class AddressAliasRule {
     if (node.address().equals(alias.aliasOf())) {
       return;
     }
-    s.log("Node " + alias.address() + " is the same server as " + node.address());
+    s.log(g, "Node " + alias.address() + " is the same server as " + node.address());
     boolean stored = alias.member() || alias.named();
     alias.becomeAliasOf(node);
     if (s.elected && moveAttachment(g, alias, node) || stored) {

@@ -114,7 +114,7 @@ public final class MasterRule {
 
   private void note(Group g, String consequence) {
     String problem = "Master " + g.master().address() + " " + MasterDownReason.ofRestart(g);
-    s.logWarning(problem + ". " + consequence);
+    s.logWarning(g, problem + ". " + consequence);
   }
 
   public MasterTable.Decision decide(Group g) {

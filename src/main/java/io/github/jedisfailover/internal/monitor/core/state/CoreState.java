@@ -191,11 +191,20 @@ public final class CoreState {
   }
 
   public void log(String text) {
-    act(new CoreAction.Note(CoreAction.Level.NOTICE, text));
+    act(new CoreAction.Note(CoreAction.Level.NOTICE, "", text));
+  }
+
+  /** The log adds the group's name where it is needed. */
+  public void log(Group group, String text) {
+    act(new CoreAction.Note(CoreAction.Level.NOTICE, group.name(), text));
   }
 
   public void logWarning(String text) {
-    act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+    act(new CoreAction.Note(CoreAction.Level.WARNING, "", text));
+  }
+
+  public void logWarning(Group group, String text) {
+    act(new CoreAction.Note(CoreAction.Level.WARNING, group.name(), text));
   }
 
   public void askInfo(WatchedNode n) {

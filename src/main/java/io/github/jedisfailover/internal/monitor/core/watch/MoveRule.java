@@ -73,7 +73,7 @@ public final class MoveRule {
         s.act(new CoreAction.CutLink(to.target)); // It may be connected to the previous address.
       }
       to.process().markAsOtherNode(false);
-      s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
+      s.log(g, "Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
       s.persist();
     }
   }

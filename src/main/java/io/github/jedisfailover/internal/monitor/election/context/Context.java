@@ -49,7 +49,7 @@ public final class Context {
   private final Routes routes;
   private final OtherManagers managers = new OtherManagers();
   private final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
-  private boolean warnedOfRewrite;
+  private final Set<String> loggedSubjects = new TreeSet<>();
   private long now;
   private long wakeAt;
   private long settlesUntil = NEVER;
@@ -305,13 +305,6 @@ public final class Context {
         .filter(any -> managers.latest() == null);
   }
 
-  /** Returns true only once, so that later terms do not warn again of unsaved state. */
-  public boolean claimRewriteWarning() {
-    boolean first = !warnedOfRewrite;
-    warnedOfRewrite = true;
-    return first;
-  }
-
   public long randomLong() {
     return random.getAsLong();
   }
@@ -329,6 +322,13 @@ public final class Context {
   }
 
   public void log(CoreAction.Level level, String text) {
-    tell(new CoreAction.Note(level, text));
+    tell(new CoreAction.Note(level, settings.name(), text));
+  }
+
+  /** Logs only the first text about a subject, so that other nodes and later terms add no lines. */
+  public void logOnce(String subject, CoreAction.Level level, String text) {
+    if (loggedSubjects.add(subject)) {
+      log(level, text);
+    }
   }
 }

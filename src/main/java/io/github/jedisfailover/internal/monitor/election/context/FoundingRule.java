@@ -19,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class FoundingRule {
+  /** Begins the reason for the short delay that a healthy group has if its master is new. */
+  public static final String AWAITS_REPLICAS = "The first election gives the replicas ";
+
   /** A replica retries every second. */
   private static final long RECONNECT_MILLIS = 2_000;
 
@@ -48,12 +51,16 @@ public final class FoundingRule {
     }
     return masters.stream()
         .filter(master -> startedAt < completeAt.getOrDefault(master.runId(), startedAt))
-        .map(
-            master ->
-                "The first election waits until the master %s has loaded its data and its replicas have had %d ms to connect"
-                    .formatted(master.address(), RECONNECT_MILLIS))
+        .map(FoundingRule::reason)
         .findFirst()
         .orElse("");
+  }
+
+  private static String reason(NodeReport master) {
+    return master.info().data().loading()
+        ? "The first election waits until the master %s has loaded its data and its replicas have had %d ms to connect"
+            .formatted(master.address(), RECONNECT_MILLIS)
+        : AWAITS_REPLICAS + RECONNECT_MILLIS + " ms to connect to the master " + master.address();
   }
 
   /** A master that has just finished loading shows that only by its missing replicas. */

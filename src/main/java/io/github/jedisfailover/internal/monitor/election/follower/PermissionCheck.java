@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
@@ -36,8 +38,18 @@ final class PermissionCheck {
     return commands;
   }
 
+  /** Whether the commands begin with {@code INFO}, and a Sentinel or a monitor has answered it. */
+  static boolean showsSentinel(List<List<String>> commands, List<Object> replies) {
+    return commands.get(0).equals(NodeReport.INFO)
+        && replies.get(0) instanceof String info
+        && NodeInfo.parse(info).sentinel();
+  }
+
   /** Describes the first reply that rules the node out, and the fix; empty if there is none. */
   static String problem(List<List<String>> commands, List<Object> replies) {
+    if (showsSentinel(commands, replies)) {
+      return SentinelAsNode.PROBLEM;
+    }
     for (int i = 0; i < commands.size(); i++) {
       String problem =
           problem(commands.get(i).get(0), NodeChannel.error(replies.subList(i, i + 1)));

@@ -13,14 +13,13 @@ final class SettingsWarning {
   /** A switchover by the command line leads for less time, and may know only {@code downAfter}. */
   static final long BRIEF_LEAD_MILLIS = 10_000;
 
-  private final String group;
   private final Map<String, String> own;
   private Map<String, String> announced = Map.of();
   private long announcedSince;
   private boolean warned;
 
   SettingsWarning(MasterSettings settings) {
-    group = settings.name();
+
     own = AnnouncedSettings.of(settings);
   }
 
@@ -42,8 +41,8 @@ final class SettingsWarning {
     warned = true;
     ours.keySet().retainAll(theirs.keySet());
     return Optional.of(
-        "The failover settings of this client (%s) differ from those of the leader of '%s' (%s). The settings of whichever client leads apply. Give all clients the same values"
-            .formatted(AnnouncedSettings.text(ours), group, AnnouncedSettings.text(theirs)));
+        "The failover settings of this client (%s) differ from those of the leader (%s). The settings of whichever client leads apply. Give all clients the same values"
+            .formatted(AnnouncedSettings.text(ours), AnnouncedSettings.text(theirs)));
   }
 
   private static Map<String, String> withUnset(Map<String, String> settings) {

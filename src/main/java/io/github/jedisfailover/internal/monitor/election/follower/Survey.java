@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
@@ -114,7 +115,7 @@ public final class Survey {
     }
   }
 
-  /** Replies that arrive after the end of the survey are ignored. */
+  /** Replies that arrive after the end of the survey do not change its results. */
   void send(Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
     if (!hasMajority && context.now() - deadline < LATE_MILLIS) {
       deadline = Math.max(deadline, context.now() + REQUEST_MILLIS);
@@ -122,6 +123,14 @@ public final class Survey {
     reader.channel.send(
         commands,
         replies -> {
+          if (seeds.contains(reader.channel.node())
+              && PermissionCheck.showsSentinel(commands, replies)) {
+            // A group that has run before tolerates this, so there may be no refusal.
+            context.logOnce(
+                "Sentinel",
+                CoreAction.Level.WARNING,
+                SentinelAsNode.describe(reader.channel.node()));
+          }
           if (!ended) {
             next.accept(replies);
           }

@@ -159,9 +159,15 @@ final class ConfigFile {
               + (permission() == Permission.ALLOWED
                   ? ""
                   : ". Its configuration file now also has the current password and settings, which override later changes to requirepass and to included files"));
+    } else if (hasNoFile) {
+      context.logOnce(
+          "no file",
+          CoreAction.Level.NOTICE,
+          "Redis runs without a configuration file (first seen on %s). That is fine for development. In production, start every node from a file that Redis can rewrite. Otherwise restarted nodes forget their roles and the election state, and an operator may have to choose the master"
+              .formatted(channel.node()));
     } else if (!error.isEmpty() && !history.hasFailed()) {
       context.log(
-          hasNoFile ? CoreAction.Level.NOTICE : CoreAction.Level.WARNING,
+          CoreAction.Level.WARNING,
           "CONFIG REWRITE failed on %s (%s). After a restart, the node lacks its current role and election state, so an operator may have to choose the master%s"
               .formatted(
                   channel.node(),
@@ -215,11 +221,10 @@ final class ConfigFile {
   }
 
   private void warn(String cause) {
-    if (context.claimRewriteWarning()) {
-      context.log(
-          CoreAction.Level.WARNING,
-          "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart, the node cannot vote while another one is down, and an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
-              .formatted(channel.node(), cause, RewriteRule.ALLOWS, Register.SETTING));
-    }
+    context.logOnce(
+        "unsafe rewrite",
+        CoreAction.Level.WARNING,
+        "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart, the node cannot vote while another one is down, and an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
+            .formatted(channel.node(), cause, RewriteRule.ALLOWS, Register.SETTING));
   }
 }

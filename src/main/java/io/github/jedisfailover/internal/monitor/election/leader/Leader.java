@@ -285,8 +285,8 @@ public final class Leader implements LeaderLinks.Listener {
       leasesEndAt = context.now() + inheritedLeaseMillis + LEASE_MARGIN_MILLIS;
       context.log(
           CoreAction.Level.NOTICE,
-          "This client now leads node election for '%s' (term %d, nodes %s)"
-              .formatted(name, record.term(), record.members().all()));
+          "This client now leads node election (term %d, nodes %s)"
+              .formatted(record.term(), record.members().all()));
     } else if (before.members().isChanging() && !record.members().isChanging()) {
       links.release(before.members(), record.members());
       context.log(

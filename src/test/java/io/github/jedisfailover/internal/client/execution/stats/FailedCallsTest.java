@@ -34,6 +34,18 @@ class FailedCallsTest {
   }
 
   @Test
+  void namesTheGroupOnlyIfTheClientHasAnotherName() {
+    try (LogLines lines = LogLines.from(Level.WARN)) {
+      fail("Master group 'c': no master", "Master group 'orders': no master");
+      calls.logRemaining();
+      assertThat(lines.with(PREFIX))
+          .containsExactly(
+              PREFIX + "1. Latest failure: no master",
+              PREFIX + "1. Latest failure: Master group 'orders': no master");
+    }
+  }
+
+  @Test
   void keepsTheLatestTwentyFailures() {
     for (int i = 0; i < 30; i++) {
       fail("call " + i);

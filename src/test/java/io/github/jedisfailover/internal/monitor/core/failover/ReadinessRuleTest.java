@@ -54,7 +54,7 @@ class ReadinessRuleTest {
 
   private static List<String> logged(Script script, String text) {
     return script.all(CoreAction.Note.class).stream()
-        .map(CoreAction.Note::text)
+        .map(note -> note.line("monitor"))
         .filter(line -> line.contains(text))
         .toList();
   }

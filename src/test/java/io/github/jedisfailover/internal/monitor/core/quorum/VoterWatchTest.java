@@ -19,7 +19,7 @@ class VoterWatchTest {
   private List<String> warnings() {
     return s.all(CoreAction.Note.class).stream()
         .filter(n -> n.level() == CoreAction.Level.WARNING)
-        .map(CoreAction.Note::text)
+        .map(note -> note.line("monitor"))
         .toList();
   }
 
@@ -30,20 +30,20 @@ class VoterWatchTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("Monitor " + PEER_1 + " does not answer")
+        .startsWith("mymaster: Monitor " + PEER_1 + " does not answer")
         .contains("2 of 3 monitors can vote, and a failover needs 2");
     s.silent.add(PEER_2);
     s.run(9_000);
     assertThat(warnings())
         .last()
         .asString()
-        .startsWith("mymaster: 1 of 3 monitors of mymaster can vote: no failover possible")
+        .startsWith("mymaster: 1 of 3 monitors can vote: no failover possible")
         .contains(PEER_1.toString(), PEER_2.toString());
     s.silent.clear();
     s.run(2_500);
     assertThat(s.all(CoreAction.Note.class))
         .last()
-        .extracting(CoreAction.Note::text)
+        .extracting(note -> note.line("monitor"))
         .asString()
         .startsWith("mymaster: No longer true: 1 of 3 monitors")
         .endsWith("A failover is possible");
@@ -57,7 +57,7 @@ class VoterWatchTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("Monitor " + STRANGER + " also votes on mymaster");
+        .startsWith("mymaster: Monitor " + STRANGER + " also votes on this group");
     assertThat(s.master().strangers()).containsExactly(STRANGER);
     s.run(11_000);
     assertThat(s.master().strangers()).isEmpty();

@@ -19,7 +19,7 @@ class SettingsWarningTest {
     Map<String, String> leader = AnnouncedSettings.of(OWN.with(MasterOption.DOWN_AFTER, 500));
 
     assertThat(warning.check(leader, 0).orElseThrow())
-        .contains("client (downAfter=2s)", "'orders' (downAfter=500ms)");
+        .contains("client (downAfter=2s)", "leader (downAfter=500ms)");
     assertThat(warning.check(leader, BRIEF)).isEmpty();
   }
 
@@ -40,10 +40,10 @@ class SettingsWarningTest {
 
     assertThat(warning.check(AnnouncedSettings.of(set), 0)).isEmpty();
     assertThat(warning.check(AnnouncedSettings.of(set), BRIEF).orElseThrow())
-        .contains("client (unreachableAfter=unset)", "'orders' (unreachableAfter=3s)");
+        .contains("client (unreachableAfter=unset)", "leader (unreachableAfter=3s)");
     assertThat(reverse.check(AnnouncedSettings.of(OWN), 0)).isEmpty();
     assertThat(reverse.check(AnnouncedSettings.of(OWN), BRIEF).orElseThrow())
-        .contains("client (unreachableAfter=3s)", "'orders' (unreachableAfter=unset)");
+        .contains("client (unreachableAfter=3s)", "leader (unreachableAfter=unset)");
   }
 
   @Test
