@@ -38,7 +38,7 @@ public class UnsupportedJedisException extends IllegalStateException {
 
   private static String remedy(String needed) {
     return "If Spring Data Redis uses Jedis, use Spring Boot 3.5 or later with the Jedis version"
-        + " that it manages, and otherwise declare the dependency redis.clients:jedis:"
+        + " that it manages. Otherwise, declare the dependency redis.clients:jedis:"
         + needed
         + " or later in the application's own pom.xml or build.gradle.";
   }

@@ -37,9 +37,7 @@ final class ApplicationProperties {
 
   static ApplicationProperties of(Environment environment, ListableBeanFactory beans) {
     ApplicationProperties own = new ApplicationProperties();
-    GivenProperty.allIn(environment)
-        .forEach(
-            given -> own.addPlaceholders(String.valueOf(given.source().getProperty(given.name()))));
+    GivenProperty.allIn(environment).forEach(own::addProperty);
     for (String bean : beans.getBeanDefinitionNames()) {
       try {
         own.addBean(bean, beans);
@@ -54,6 +52,13 @@ final class ApplicationProperties {
     return names.contains(letters) || prefixes.stream().anyMatch(letters::startsWith);
   }
 
+  /** In {@code jedis.failover.uri=${JEDIS_FAILOVER_URI}}, the property does not read itself. */
+  private void addProperty(GivenProperty given) {
+    placeholders(String.valueOf(given.source().getProperty(given.name())))
+        .filter(name -> !name.equals(PropertyNames.letters(given.name())))
+        .forEach(names::add);
+  }
+
   private void addBean(String bean, ListableBeanFactory beans) {
     Class<?> type = beans.getType(bean, false);
     if (type == null || FRAMEWORK.matcher(type.getName()).matches()) {
@@ -61,7 +66,8 @@ final class ApplicationProperties {
     }
     membersOf(type).stream()
         .flatMap(member -> Stream.ofNullable(member.getAnnotation(Value.class)))
-        .forEach(value -> addPlaceholders(value.value()));
+        .flatMap(value -> placeholders(value.value()))
+        .forEach(names::add);
     ConfigurationProperties bound =
         beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
     if (bound != null) {
@@ -86,10 +92,7 @@ final class ApplicationProperties {
     return members;
   }
 
-  private void addPlaceholders(String text) {
-    PLACEHOLDER
-        .matcher(text)
-        .results()
-        .forEach(found -> names.add(PropertyNames.letters(found.group(1))));
+  private static Stream<String> placeholders(String text) {
+    return PLACEHOLDER.matcher(text).results().map(found -> PropertyNames.letters(found.group(1)));
   }
 }

@@ -30,6 +30,12 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  */
 @NullMarked
 record GivenProperty(String name, EnumerablePropertySource<?> source) {
+  /** The interface with {@code getPrefix()} in Boot 4, and in Boot 3. */
+  static final List<String> PREFIXED_SOURCES =
+      List.of(
+          "org.springframework.boot.env.PropertySourceInfo",
+          "org.springframework.boot.origin.OriginLookup");
+
   private static final Pattern PREFIX = Pattern.compile("(?i)^jedis[-_]?failover[._]");
   private static final Pattern INDEX = Pattern.compile("[_.\\[](\\d+)[_\\]]?$");
 
@@ -93,7 +99,20 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
 
   /** Returns the name that another property has in this one's source. */
   String spell(String property) {
-    return isVariable() ? property.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : property;
+    return isVariable()
+        ? (applicationPrefix() + property).replaceAll("[.-]", "_").toUpperCase(Locale.ROOT)
+        : property;
+  }
+
+  /** Returns the application's {@code environmentPrefix} with its separator, if it applies. */
+  String applicationPrefix() {
+    return PREFIXED_SOURCES.stream()
+        .flatMap(name -> Reflective.type(name).stream())
+        .filter(type -> isVariable() && type.isInstance(source))
+        .findFirst()
+        .map(type -> Reflective.get(type, source, "getPrefix"))
+        .map(prefix -> prefix + "_")
+        .orElse("");
   }
 
   private boolean isVariable() {

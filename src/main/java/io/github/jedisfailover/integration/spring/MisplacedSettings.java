@@ -3,7 +3,9 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
@@ -21,34 +25,74 @@ import org.springframework.core.env.Environment;
  * or {@code jedis.failover}. Boot ignores them, so the application may run without failover.
  */
 @NullMarked
-final class MisplacedSettings {
+final class MisplacedSettings implements BeanFactoryPostProcessor, SmartInitializingSingleton {
   private static final Logger log = LoggerFactory.getLogger(MisplacedSettings.class);
 
   /** An index follows the library's name if the YAML block was written as a list. */
   private static final Pattern NAME =
       Pattern.compile(
           "(?i)(?<prefix>(.*[._])?jedis[-_.]?failover|spring[._](data[._])?redis[._]failover)"
-              + "(\\[\\d+])?[._](?<setting>.+)");
+              + "(?<index>\\[\\d+])?[._](?<setting>.+)");
 
-  /** The names of loggers, metrics, the health indicator, packages and feature flags. */
+  /**
+   * The names of loggers, metrics, the health indicator, Actuator's info, packages and feature
+   * flags.
+   */
   private static final Pattern UNRELATED =
       Pattern.compile(
-          "(?i)(logging[._](level|group)|management[._](metrics|observations|health))[._\\[].*"
+          "(?i)(info|logging[._](level|group)|management[._](metrics|observations|health))[._\\[].*"
               + "|.*github[._]jedisfailover.*"
               + "|(?!spring[._]).+[._]jedis[-_.]?failover[._]enabled");
 
-  private MisplacedSettings() {}
+  private final Environment environment;
+  private Runnable postponed = () -> {};
+
+  MisplacedSettings(Environment environment) {
+    this.environment = environment;
+  }
+
+  /**
+   * Warns before any bean is created, because a missing setting may be why one of them fails. If a
+   * bean may be the application's own client, the warning waits until its class is known.
+   */
+  @Override
+  public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+    guarded(
+        () -> {
+          String found = String.join(", ", find(environment, beans).values());
+          if (found.isEmpty()) {
+            return;
+          }
+          List<String> clients = OwnBeans.possibleClients(beans);
+          if (clients.isEmpty()) {
+            warn(found);
+          } else {
+            postponed =
+                () -> {
+                  if (clients.stream().allMatch(name -> OwnBeans.isOtherClient(name, beans))) {
+                    warn(found);
+                  }
+                };
+          }
+        });
+  }
+
+  @Override
+  public void afterSingletonsInstantiated() {
+    guarded(postponed);
+  }
+
+  private static void warn(String found) {
+    log.warn(
+        "Jedis Failover ignores these properties because their prefix is wrong: {}. In YAML,"
+            + " jedis-failover must be a top-level key with the settings indented below it",
+        found);
+  }
 
   /** Neither a property source nor an unsupported version may make this check stop the start. */
-  static void warnOfThoseIn(Environment environment, ConfigurableListableBeanFactory beans) {
+  private static void guarded(Runnable check) {
     try {
-      String found = String.join(", ", find(environment, beans).values());
-      if (!found.isEmpty()) {
-        log.warn(
-            "Jedis Failover ignores these properties because their prefix is wrong: {}. In YAML,"
-                + " jedis-failover must be a top-level key with the settings indented below it",
-            found);
-      }
+      check.run();
     } catch (RuntimeException | LinkageError e) {
       log.debug("Cannot check for misplaced properties", e);
     }
@@ -62,11 +106,11 @@ final class MisplacedSettings {
         .forEach(
             given ->
                 meantBy(given)
+                    .filter(right -> !isCopy(given, right))
                     .map(right -> given.name() + " (use " + given.spell(right) + ")")
                     .ifPresent(
                         text -> found.putIfAbsent(PropertyNames.letters(given.name()), text)));
     if (found.isEmpty()
-        || OwnBeans.configureConnection(beans)
         || ConditionEvaluationReport.get(beans)
             .getExclusions()
             .contains(JedisFailoverAutoConfiguration.class.getName())) {
@@ -77,11 +121,26 @@ final class MisplacedSettings {
     return found;
   }
 
+  /** A YAML anchor keeps its properties under its own key too. */
+  private static boolean isCopy(GivenProperty given, String right) {
+    String name = PropertyNames.letters(right);
+    return given.source() instanceof OriginTrackedMapPropertySource file
+        && Stream.of(file.getPropertyNames())
+            .filter(other -> other.startsWith(JedisFailoverProperties.PREFIX + "."))
+            .filter(
+                other -> PropertyNames.letters(other).equals(name) && !other.equals(given.name()))
+            .anyMatch(other -> Objects.equals(file.getOrigin(other), file.getOrigin(given.name())));
+  }
+
   /** Returns the right name of a misplaced property. */
   private static Optional<String> meantBy(GivenProperty given) {
     Matcher name = NAME.matcher(given.name());
     if (name.matches()) {
-      boolean isRight = given.hasPrefix() && name.group("prefix").matches("(?i)jedis.?failover");
+      boolean isRight =
+          name.group("index") == null
+              && name.group("prefix")
+                  .matches(
+                      "(?i)" + Pattern.quote(given.applicationPrefix()) + "jedis[-_]?failover");
       return isRight || UNRELATED.matcher(given.name()).matches()
           ? Optional.empty()
           : property(name.group("setting"));

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
@@ -16,9 +15,8 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(name = AotClientCheck.FACTORY)
 @NullMarked
 final class MisplacedSettingsAutoConfiguration {
-  /** Runs before any bean is created, because a missing setting may be why one of them fails. */
   @Bean
-  static BeanFactoryPostProcessor jedisFailoverMisplacedSettings(Environment environment) {
-    return beans -> MisplacedSettings.warnOfThoseIn(environment, beans);
+  static MisplacedSettings jedisFailoverMisplacedSettings(Environment environment) {
+    return new MisplacedSettings(environment);
   }
 }

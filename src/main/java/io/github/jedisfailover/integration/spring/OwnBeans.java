@@ -1,7 +1,11 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.EmbeddedMonitor;
+import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.integration.spring.internal.Proxies;
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -9,6 +13,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.Pool;
 
@@ -32,19 +37,39 @@ final class OwnBeans {
   }
 
   /**
-   * Whether the application has a client or connection details beside the auto-configured beans.
+   * Returns the application's beans whose declared type may stand for a client of this library, or
+   * for its addresses.
    */
-  static boolean configureConnection(ConfigurableListableBeanFactory beans) {
-    return Stream.concat(clientTypes(), Stream.of(JedisFailoverConnectionDetails.class))
+  static List<String> possibleClients(ConfigurableListableBeanFactory beans) {
+    return Stream.concat(
+            clientTypes(),
+            Stream.of(JedisFailoverConnectionDetails.class, RedisConnectionFactory.class))
         .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false)))
-        .anyMatch(name -> !isAutoConfigured(name, beans));
+        .filter(name -> !isAutoConfigured(name, beans))
+        .toList();
+  }
+
+  /** Returns whether such a bean exists, and is plain Jedis or another connection factory. */
+  static boolean isOtherClient(String name, ConfigurableListableBeanFactory beans) {
+    Object bean = beans.getSingleton(name);
+    if (bean == null || Proxies.isDynamic(bean)) {
+      return false;
+    }
+    Object target = Proxies.target(bean);
+    return target instanceof UnifiedJedis jedis
+        ? ClientAccess.of(jedis).isEmpty()
+        : target instanceof Pool && !(target instanceof JedisFailoverPool)
+            || target instanceof RedisConnectionFactory
+                && !(target instanceof FailoverConnectionFactory);
   }
 
   private static boolean isAutoConfigured(String name, ConfigurableListableBeanFactory beans) {
-    return beans.containsBeanDefinition(name)
-        && JedisFailoverAutoConfiguration.class
-            .getName()
-            .equals(beans.getBeanDefinition(name).getFactoryBeanName());
+    String owner =
+        beans.containsBeanDefinition(name)
+            ? String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+            : "";
+    return owner.equals(JedisFailoverAutoConfiguration.class.getName())
+        || owner.startsWith("org.springframework.boot.");
   }
 
   private static Stream<Class<?>> clientTypes() {

@@ -27,6 +27,8 @@ final class SpringHints implements RuntimeHintsRegistrar {
           Map.entry(SessionAutoConfiguration.CONFIGURATION, "setRedisConnectionFactory"),
           Map.entry(ReactiveSessionDatabase.REPOSITORY, "getSessionRedisOperations|setDatabase"),
           Map.entry(VersionWarning.CONVERTERS, "toSetCommandExPxArgument|toGetExParams"),
+          Map.entry(GivenProperty.PREFIXED_SOURCES.get(0), "getPrefix"),
+          Map.entry(GivenProperty.PREFIXED_SOURCES.get(1), "getPrefix"),
           Map.entry(FixedAddresses.REDISSON, "getConfig"),
           Map.entry("org.redisson.config.Config", "get.*Servers?Config"),
           Map.entry("org.redisson.config.SingleServerConfig", "getAddress"),

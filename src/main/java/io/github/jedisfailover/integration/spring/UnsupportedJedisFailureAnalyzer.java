@@ -18,7 +18,7 @@ final class UnsupportedJedisFailureAnalyzer
             + unsupported.found()
             + ": the build's dependency management selects that version.",
         BootVersions.remedy()
-            + ". Spring Data Redis may not work with another Jedis version."
+            + ". Spring Data Redis may not work with a Jedis version that you select."
             + "\n\nIf the application builds its own client and Spring Data does not use Jedis, you"
             + " can instead declare this dependency in the application's own pom.xml or"
             + " build.gradle (with platform instead of enforcedPlatform):\n\n    redis.clients:jedis:"

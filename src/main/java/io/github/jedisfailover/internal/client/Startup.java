@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.startup.RunningTime;
 import io.github.jedisfailover.internal.base.startup.StartingThreads;
 import io.github.jedisfailover.internal.base.text.GroupName;
+import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -18,9 +19,11 @@ import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
 import io.github.jedisfailover.internal.discovery.startup.StartupDiagnosis;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,9 @@ final class Startup {
 
   /** A JVM that lacks CPU waits for at most this multiple of {@code startTimeout}. */
   private static final int MAX_TIMEOUTS = 6;
+
+  /** By then, the topology shows each healthy replica. */
+  private static final long SETTLED_MILLIS = 2_000;
 
   /** Shorter delays also occur in a JVM that has enough CPU. */
   private static final long STARVED_MILLIS = 1_000;
@@ -91,6 +97,9 @@ final class Startup {
           master = master(deadline);
         }
       }
+      if (fixedPassword && !missingNodes().isEmpty()) {
+        threads.startSoon("startup", this::warnOfSentinel);
+      }
     } else if (fixedPassword) {
       StartupChecks servers = checks();
       calls.checkLoginWith(() -> servers.diagnosis().rejectedLogin());
@@ -128,6 +137,29 @@ final class Startup {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns nothing if enough nodes respond, because the topology may have other names for them.
+   */
+  private List<NodeAddress> missingNodes() {
+    List<NodeAddress> reachable =
+        hub.current().nodes().stream().filter(NodeView::reachable).map(NodeView::address).toList();
+    return reachable.size() >= config.nodes().size()
+        ? List.of()
+        : config.nodes().stream().filter(node -> !reachable.contains(node)).toList();
+  }
+
+  /** A source recognizes a Sentinel only if that accepts the password of the nodes. */
+  private void warnOfSentinel() {
+    if (DaemonThreads.pause(SETTLED_MILLIS)) {
+      try (StartupChecks servers = checks()) {
+        servers
+            .sentinelAmong(missingNodes())
+            .ifPresent(
+                node -> log.warn("[{}] {}", config.clientName(), SentinelAsNode.describe(node)));
+      }
+    }
   }
 
   /** With a wrong password, the source finds no master that could reject the calls. */

@@ -80,6 +80,17 @@ class SentinelsInNodesIT {
   }
 
   @Test
+  void theSentinelsHaveHostNamesAndRejectTheLogin() throws IOException {
+    List<NodeAddress> named =
+        sentinels(3, "").stream().map(each -> new NodeAddress("localhost", each.port())).toList();
+
+    assertThatThrownBy(
+            builder(Mode.PRESET, named).settings(Map.of("user", "app", "password", "of-the-nodes"))
+                ::build)
+        .hasMessageContaining(REMEDY);
+  }
+
+  @Test
   void oneSentinelPreventsTheFirstElection() throws IOException {
     NodeAddress sentinel = sentinels(1, "").get(0);
 
@@ -97,6 +108,27 @@ class SentinelsInNodesIT {
 
     try (RedisFailoverClient redis =
         builder(mode, List.of(nodes.get(0), nodes.get(1), sentinel)).build()) {
+      assertThat(redis.set("k", "v")).isEqualTo("OK");
+      await().until(() -> !log.with(REMEDY).isEmpty());
+    }
+    assertThat(log.with(REMEDY)).singleElement().asString().contains(sentinel + " is " + KIND);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PRESET", "STATIC_NODES"})
+  void aSentinelThatRejectsTheLoginIsNamedAfterTheStart(Mode mode) throws IOException {
+    NodeAddress sentinel = sentinels(1, "").get(0);
+    stage.awaitHealthy(stage.client());
+    stage
+        .group()
+        .nodes()
+        .forEach(
+            node -> node.command("ACL", "SETUSER", "app", "on", ">secret", "~*", "&*", "+@all"));
+
+    try (RedisFailoverClient redis =
+        builder(mode, List.of(nodes.get(0), nodes.get(1), nodes.get(2), sentinel))
+            .settings(Map.of("user", "app", "password", "secret"))
+            .build()) {
       assertThat(redis.set("k", "v")).isEqualTo("OK");
       await().until(() -> !log.with(REMEDY).isEmpty());
     }

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,20 +22,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.support.SystemEnvironmentPropertySourceEnvironmentPostProcessor;
 import org.springframework.boot.test.context.ConfigDataApplicationContextInitializer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.util.ClassUtils;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.UnifiedJedis;
 
 /** Covers which properties under a wrong prefix cause the warning. Every application starts. */
 class MisplacedSettingsIT {
@@ -183,6 +191,7 @@ class MisplacedSettingsIT {
         "management.metrics.distribution.percentiles.jedis.failover.nodes",
         "management.health.jedis-failover.enabled",
         "features.jedis-failover.enabled",
+        "info.jedis-failover.election",
         "orders-jedis-failover.nodes",
         "jedis.failover.version",
         "redis.failover.nodes",
@@ -212,6 +221,59 @@ class MisplacedSettingsIT {
     isSilent(
         application(MISPLACED)
             .withBean(JedisFailoverConnectionDetails.class, () -> () -> List.of(redis)));
+  }
+
+  @Test
+  void aBeanOfAGeneralTypeCountsOnlyIfItUsesThisLibrary() {
+    Supplier<UnifiedJedis> ours =
+        () -> RedisFailoverClient.builder().nodes(redis).staticNodes().build();
+    isSilent(application(MISPLACED).withBean(UnifiedJedis.class, ours));
+    try (UnifiedJedis client = ours.get()) {
+      isSilent(
+          application(MISPLACED)
+              .withBean(RedisConnectionFactory.class, () -> new FailoverConnectionFactory(client)));
+    }
+    warns(
+        application(MISPLACED)
+            .withBean(UnifiedJedis.class, () -> RedisClient.create(redis.host(), redis.port())),
+        "app.jedis-failover.nodes (use jedis-failover.nodes)");
+  }
+
+  @Test
+  void aPropertyWhosePlaceholderHasTheSameLettersIsReported() {
+    warns(
+        application("jedis.failover.uri=${JEDIS_FAILOVER_URI:secret}"),
+        "jedis.failover.uri (use jedis-failover.uri)");
+  }
+
+  @Test
+  void theEnvironmentPrefixOfTheApplicationApplies() {
+    SpringApplication prefixed = new SpringApplication();
+    prefixed.setEnvironmentPrefix("shop");
+    ApplicationContextInitializer<ConfigurableApplicationContext> prefix =
+        context ->
+            new SystemEnvironmentPropertySourceEnvironmentPostProcessor()
+                .postProcessEnvironment(context.getEnvironment(), prefixed);
+
+    isSilent(withVariable("SHOP_JEDIS_FAILOVER_USER").withInitializer(prefix));
+    warns(
+        withVariable("SHOP_SPRING_JEDIS_FAILOVER_USER").withInitializer(prefix),
+        "SHOP_SPRING_JEDIS_FAILOVER_USER (use SHOP_JEDIS_FAILOVER_USER)");
+  }
+
+  @Test
+  void aYamlAnchorMayHaveAnyPrefix() throws IOException {
+    isSilent(
+        withYaml(
+            """
+            defaults:
+              jedis-failover: &defaults
+                static-nodes: true
+            jedis-failover:
+              <<: *defaults
+              nodes: %s
+            """
+                .formatted(redis)));
   }
 
   @Test

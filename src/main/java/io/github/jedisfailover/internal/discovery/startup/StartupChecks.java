@@ -103,11 +103,25 @@ public final class StartupChecks implements AutoCloseable {
     boolean login =
         refusal.contains(ServerError.NOAUTH.name())
             || refusal.contains(ServerError.WRONGPASS.name());
-    return config.nodes().stream()
-        .filter(node -> login && nodeCheck.isSentinel(node))
-        .findFirst()
-        .map(SentinelAsNode::describe)
-        .orElse(refusal);
+    // A node that hangs must not delay the exception. The refusal may have a resolved address.
+    List<NodeAddress> named =
+        config.nodes().stream().filter(node -> refusal.contains(node.toString())).toList();
+    return (named.isEmpty() ? config.nodes() : named)
+        .stream()
+            .filter(node -> login && nodeCheck.isSentinel(node))
+            .findFirst()
+            .map(SentinelAsNode::describe)
+            .orElse(refusal);
+  }
+
+  /** Returns one of these nodes that rejects the nodes' login because it is a Sentinel. */
+  public Optional<NodeAddress> sentinelAmong(List<NodeAddress> missing) {
+    return missing.stream()
+        .takeWhile(node -> !Thread.currentThread().isInterrupted())
+        .map(nodeCheck::node)
+        .filter(found -> found.failure() != null && SentinelAsNode.ADVICE.equals(found.advice()))
+        .map(ServerDiagnosis::server)
+        .findFirst();
   }
 
   /** The results of the latest checks. */

@@ -19,7 +19,6 @@ final class SettingsWarning {
   private boolean warned;
 
   SettingsWarning(MasterSettings settings) {
-
     own = AnnouncedSettings.of(settings);
   }
 
