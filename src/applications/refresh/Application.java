@@ -5,7 +5,6 @@ import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -48,24 +47,35 @@ public class Application {
       load.setDaemon(true);
       load.start();
       for (int database = 1; database <= REFRESHES; database++) {
-        context
-            .getEnvironment()
-            .getPropertySources()
-            .addFirst(new MapPropertySource("next", Map.of("jedis-failover.database", database)));
-        context.getBean(ContextRefresher.class).refresh();
+        refresh(context, database);
         use(context);
       }
       done.set(true);
       load.join();
+      refresh(context, "nonsense");
+      System.out.println("INVALID " + health(context));
+      refresh(context, 0);
     }
+  }
+
+  private static void refresh(ConfigurableApplicationContext context, Object database) {
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("next", Map.of("jedis-failover.database", database)));
+    context.getBean(ContextRefresher.class).refresh();
+  }
+
+  private static Object health(ConfigurableApplicationContext context) throws Exception {
+    Object indicator = context.getBean("jedisFailoverHealthContributor");
+    Object health = indicator.getClass().getMethod("health").invoke(indicator);
+    return health.getClass().getMethod("getStatus").invoke(health);
   }
 
   private static void load(StringRedisTemplate template, AtomicBoolean done) {
     while (!done.get()) {
       try {
         template.hasKey("key");
-      } catch (BeanCreationException e) {
-        System.out.println("FAILED START " + e.getMostSpecificCause());
       } catch (RuntimeException e) {
         System.out.println("INTERRUPTED " + e);
       }
@@ -76,11 +86,9 @@ public class Application {
     context.getBean(StringRedisTemplate.class).opsForValue().set("key", "value");
     context.getBean(CacheManager.class).getCache("things").putIfAbsent("key", "cached");
     save((SessionRepository<?>) context.getBean(SessionRepository.class));
-    Object indicator = context.getBean("jedisFailoverHealthContributor");
-    Object health = indicator.getClass().getMethod("health").invoke(indicator);
     System.out.printf(
         "STATE %s with %d gauges%n",
-        health.getClass().getMethod("getStatus").invoke(health),
+        health(context),
         context.getBean(MeterRegistry.class).find("jedis.failover.nodes").gauges().size());
   }
 

@@ -54,7 +54,6 @@ public class EmbeddedMonitor implements AutoCloseable {
     this.runtime = new MonitorRuntime(name, config, events, metrics);
   }
 
-  /** With the port, if that is known before the voter is found. */
   /** Creates the unusable instance behind a CDI proxy. Applications do not call this. */
   protected EmbeddedMonitor() {
     this.config = null;
@@ -65,6 +64,7 @@ public class EmbeddedMonitor implements AutoCloseable {
     this.runtime = null;
   }
 
+  /** With the port, if that is known before the voter is found. */
   private static String name(MonitorConfig config) {
     List<Integer> ports =
         config.listen().map(List::of).orElse(config.voters()).stream()

@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.health.HealthStatus;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -50,7 +52,7 @@ final class Boot3Health {
     InvocationHandler handler =
         (self, method, arguments) ->
             switch (method.getName()) {
-              case "health", "getHealth" -> health(client.health());
+              case "health", "getHealth" -> health(client);
               case "equals" -> self == arguments[0];
               case "hashCode" -> System.identityHashCode(self);
               default -> "health of " + client;
@@ -58,10 +60,20 @@ final class Boot3Health {
     return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
-  private static Object health(HealthReport report) {
-    Object builder = call(type("Health"), "status", null, String.class, report.status().name());
+  /** A scoped client may fail to start, and Boot 3 does not catch an indicator's exception. */
+  private static Object health(RedisFailoverClient client) {
+    try {
+      HealthReport report = client.health();
+      return health(report.status(), HealthDetails.of(report));
+    } catch (BeansException e) {
+      return health(HealthStatus.DOWN, Map.of("error", e.getMostSpecificCause().toString()));
+    }
+  }
+
+  private static Object health(HealthStatus status, Map<String, ?> details) {
+    Object builder = call(type("Health"), "status", null, String.class, status.name());
     Class<?> type = builder.getClass();
-    call(type, "withDetails", builder, Map.class, HealthDetails.of(report));
+    call(type, "withDetails", builder, Map.class, details);
     return invoke(ReflectionUtils.findMethod(type, "build"), builder);
   }
 

@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.support.ScopeNotActiveException;
+import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
@@ -75,7 +78,7 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
     if (caller == null && wasStopped && !isRunning()) {
       throw new IllegalStateException("The connection factory is not running. Call start() first");
     }
-    UnifiedJedis target = (UnifiedJedis) Proxies.target(client);
+    UnifiedJedis target = target();
     UnifiedJedis used = FailFastScope.apply(caller == null ? target : caller.view(target));
     TranslatingConnection connection =
         TAKES_CLIENT
@@ -86,6 +89,18 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
     }
     connection.setConvertPipelineAndTxResults(getConvertPipelineAndTxResults());
     return connection;
+  }
+
+  /** A listener container retries only after a connection failure. */
+  private UnifiedJedis target() {
+    try {
+      return (UnifiedJedis) Proxies.target(client);
+    } catch (ScopeNotActiveException e) {
+      throw e;
+    } catch (BeanCreationException e) {
+      throw new RedisConnectionFailureException(
+          "Cannot create the client: " + e.getMostSpecificCause().getMessage(), e);
+    }
   }
 
   /** Refuses new connections until {@link #start()} is called. */

@@ -3,10 +3,13 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -46,7 +49,7 @@ public final class JedisFailoverAutoConfiguration {
   /** Spring looks at all methods of a bean, and one of the pair's names this class of Jedis. */
   private static final String NAMED_BY_PAIR = "redis.clients.jedis.RedisClient";
 
-  private final AtomicBoolean started = new AtomicBoolean();
+  private volatile boolean started;
 
   /** Made by Spring Boot. */
   JedisFailoverAutoConfiguration() {}
@@ -81,11 +84,23 @@ public final class JedisFailoverAutoConfiguration {
       ObjectProvider<JedisFailoverBuilderCustomizer> customizers) {
     SpringDataDefaults defaults =
         new SpringDataDefaults(Binder.get(environment), SpringDataDetails.in(beans));
+    List<JedisFailoverBuilderCustomizer> changes =
+        new ArrayList<>(customizers.orderedStream().toList());
+    if (!started) {
+      RedisFailover first =
+          new ClientAssembly(defaults, properties).start(details.getIfAvailable(), changes);
+      started = true;
+      return first;
+    }
     // After a refresh, the bean of the properties is outdated.
-    JedisFailoverProperties current =
-        started.getAndSet(true) ? jedisFailoverProperties(environment, beans) : properties;
-    return new ClientAssembly(defaults, current)
-        .start(details.getIfAvailable(), customizers.orderedStream().toList());
+    ClientAssembly next = new ClientAssembly(defaults, jedisFailoverProperties(environment, beans));
+    try {
+      return next.start(details.getIfAvailable(), changes);
+    } catch (MasterUnavailableException outage) {
+      // Without a client, each caller in turn would wait for another start.
+      changes.add(builder -> builder.startTimeout(Duration.ZERO));
+      return next.start(details.getIfAvailable(), changes);
+    }
   }
 
   /** The whole in one, up to Jedis 7.1. */

@@ -8,6 +8,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Supports clients in Spring Cloud's refresh scope, also those that the application builds. */
 @AutoConfiguration
+@ConditionalOnEnabled
 @ConditionalOnClass(
     name = {"org.springframework.cloud.context.scope.refresh.RefreshScope", JedisVersion.MARKER})
 @NullMarked

@@ -10,6 +10,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.lang.reflect.Method;
@@ -26,11 +27,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
@@ -42,6 +46,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -195,8 +200,14 @@ class ProxiedBeansIT {
               assertWorks(context);
               assertThat(reactiveGet(context)).isEqualTo("value");
 
+              DATABASE.set(-1); // The next clients fail to start.
               scope.replace();
+              assertThatThrownBy(() -> context.getBean(StringRedisTemplate.class).hasKey("key"))
+                  .isInstanceOf(RedisConnectionFailureException.class)
+                  .hasMessageContaining("wrong database");
               Listening listening = context.getBean(Listening.class);
+              await().until(() -> listening.failures.get() > 1);
+              DATABASE.set(0);
               await()
                   .until(
                       () -> {
@@ -204,6 +215,27 @@ class ProxiedBeansIT {
                         return listening.messages.get() > 0;
                       });
               await().ignoreExceptions().until(() -> "value".equals(reactiveGet(context)));
+            });
+  }
+
+  @Test
+  void theAutoConfiguredSuccessorStartsDuringAnOutage() {
+    RedisNode server = servers.start();
+    application(ScopedAutoConfiguration.class)
+        .withPropertyValues(
+            "jedis-failover.uri=redis+failover://"
+                + server.address()
+                + "?staticNodes=true&startTimeout=3s")
+        .run(
+            context -> {
+              StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
+              template.opsForValue().set("key", "value");
+              server.kill();
+              scope.replace();
+
+              template.getRequiredConnectionFactory().getConnection().close();
+              server.start();
+              assertThat(template.opsForValue().increment("n")).isOne();
             });
   }
 
@@ -270,6 +302,9 @@ class ProxiedBeansIT {
   }
 
   private static DefaultJedisClientConfig database() {
+    if (DATABASE.get() < 0) {
+      throw new IllegalArgumentException("wrong database");
+    }
     return DefaultJedisClientConfig.builder().database(DATABASE.get()).build();
   }
 
@@ -351,14 +386,37 @@ class ProxiedBeansIT {
     }
   }
 
+  /** Changes the definition as Spring Cloud's {@code extra-refreshable} does. */
+  static class ScopedAutoConfiguration {
+    @Bean
+    static BeanFactoryPostProcessor scoping() {
+      return beans -> {
+        BeanDefinition definition = beans.getBeanDefinition("redisFailover");
+        definition.setScope(ReplacingScope.NAME);
+        var registry = (BeanDefinitionRegistry) beans;
+        var holder = new BeanDefinitionHolder(definition, "redisFailover");
+        registry.removeBeanDefinition("redisFailover");
+        registry.registerBeanDefinition(
+            "redisFailover",
+            ScopedProxyUtils.createScopedProxy(holder, registry, true).getBeanDefinition());
+      };
+    }
+  }
+
   static class Listening {
     final AtomicInteger messages = new AtomicInteger();
+    final AtomicInteger failures = new AtomicInteger();
 
     @Bean
     RedisMessageListenerContainer news(RedisConnectionFactory factory) {
       RedisMessageListenerContainer container = new RedisMessageListenerContainer();
       container.setConnectionFactory(factory);
-      container.setRecoveryInterval(100);
+      container.setRecoveryBackoff(
+          () ->
+              () -> {
+                failures.incrementAndGet();
+                return 100;
+              });
       container.addMessageListener(
           (message, pattern) -> messages.incrementAndGet(), ChannelTopic.of("news"));
       return container;

@@ -63,7 +63,9 @@ class RefreshIT {
             choice)) {
       String log = process.awaitExit(0);
 
-      assertThat(log).doesNotContain("FAILED START");
+      assertThat(log)
+          .doesNotContain("Cannot create the client", "BindException")
+          .contains("INVALID DOWN");
       assertThat(log.lines().filter(line -> line.startsWith("STATE ")))
           .hasSize(12)
           .allMatch(line -> line.matches("STATE (UP|DEGRADED) with 4 gauges"));

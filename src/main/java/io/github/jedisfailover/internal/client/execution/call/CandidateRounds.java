@@ -286,10 +286,11 @@ public final class CandidateRounds {
       if (tried.contains(lane) && !behind.contains(lane)) {
         return !context.failsFast() && read.mayRecover(lane, deadline.leftNanos());
       }
+      long leftNanos = context.failsFast() ? 0 : deadline.leftNanos();
       // In this order, a proof that arrives between the two checks counts.
       boolean fresh =
           guard == null
-              || guard.mayAdmitSoon(lane, deadline.leftNanos())
+              || guard.mayAdmitSoon(lane, leftNanos)
               || !behind.contains(lane) && guard.admits(lane);
       return fresh && lane.pool().probe().responds(0);
     }
