@@ -87,10 +87,8 @@ public final class JedisFailoverAutoConfiguration {
     List<JedisFailoverBuilderCustomizer> changes =
         new ArrayList<>(customizers.orderedStream().toList());
     if (!started) {
-      RedisFailover first =
-          new ClientAssembly(defaults, properties).start(details.getIfAvailable(), changes);
       started = true;
-      return first;
+      return new ClientAssembly(defaults, properties).start(details.getIfAvailable(), changes);
     }
     // After a refresh, the bean of the properties is outdated.
     ClientAssembly next = new ClientAssembly(defaults, jedisFailoverProperties(environment, beans));

@@ -3,18 +3,19 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
@@ -25,7 +26,7 @@ import org.springframework.core.env.Environment;
  * or {@code jedis.failover}. Boot ignores them, so the application may run without failover.
  */
 @NullMarked
-final class MisplacedSettings implements BeanFactoryPostProcessor, SmartInitializingSingleton {
+final class MisplacedSettings implements BeanFactoryPostProcessor, BeanPostProcessor {
   private static final Logger log = LoggerFactory.getLogger(MisplacedSettings.class);
 
   /** An index follows the library's name if the YAML block was written as a list. */
@@ -45,7 +46,8 @@ final class MisplacedSettings implements BeanFactoryPostProcessor, SmartInitiali
               + "|(?!spring[._]).+[._]jedis[-_.]?failover[._]enabled");
 
   private final Environment environment;
-  private Runnable postponed = () -> {};
+  private final Set<String> possibleClients = ConcurrentHashMap.newKeySet();
+  private volatile String found = "";
 
   MisplacedSettings(Environment environment) {
     this.environment = environment;
@@ -59,27 +61,26 @@ final class MisplacedSettings implements BeanFactoryPostProcessor, SmartInitiali
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
     guarded(
         () -> {
-          String found = String.join(", ", find(environment, beans).values());
-          if (found.isEmpty()) {
-            return;
-          }
-          List<String> clients = OwnBeans.possibleClients(beans);
-          if (clients.isEmpty()) {
+          found = String.join(", ", find(environment, beans).values());
+          if (!found.isEmpty() && !possibleClients.addAll(OwnBeans.possibleClients(beans))) {
             warn(found);
-          } else {
-            postponed =
-                () -> {
-                  if (clients.stream().allMatch(name -> OwnBeans.isOtherClient(name, beans))) {
-                    warn(found);
-                  }
-                };
           }
         });
   }
 
   @Override
-  public void afterSingletonsInstantiated() {
-    guarded(postponed);
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    if (possibleClients.contains(name)) {
+      guarded(
+          () -> {
+            if (OwnBeans.isOtherClient(bean)
+                && possibleClients.remove(name)
+                && possibleClients.isEmpty()) {
+              warn(found);
+            }
+          });
+    }
+    return bean;
   }
 
   private static void warn(String found) {

@@ -49,10 +49,9 @@ final class OwnBeans {
         .toList();
   }
 
-  /** Returns whether such a bean exists, and is plain Jedis or another connection factory. */
-  static boolean isOtherClient(String name, ConfigurableListableBeanFactory beans) {
-    Object bean = beans.getSingleton(name);
-    if (bean == null || Proxies.isDynamic(bean)) {
+  /** Returns whether such a bean is plain Jedis or another connection factory. */
+  static boolean isOtherClient(Object bean) {
+    if (Proxies.isDynamic(bean)) {
       return false;
     }
     Object target = Proxies.target(bean);

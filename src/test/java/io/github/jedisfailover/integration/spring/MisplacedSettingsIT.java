@@ -40,6 +40,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ClassUtils;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
@@ -237,6 +238,20 @@ class MisplacedSettingsIT {
         application(MISPLACED)
             .withBean(UnifiedJedis.class, () -> RedisClient.create(redis.host(), redis.port())),
         "app.jedis-failover.nodes (use jedis-failover.nodes)");
+  }
+
+  @Test
+  void aLazyBeanOfAnotherClientCausesTheWarningWhenItIsCreated() {
+    try (LogLines log = LogLines.from(Level.WARN)) {
+      application(MISPLACED)
+          .withBean(
+              RedisConnectionFactory.class,
+              () -> new LettuceConnectionFactory(redis.host(), redis.port()),
+              definition -> definition.setLazyInit(true))
+          .run(context -> context.getBean(RedisConnectionFactory.class));
+
+      assertThat(log.with("their prefix is wrong")).hasSize(1);
+    }
   }
 
   @Test
