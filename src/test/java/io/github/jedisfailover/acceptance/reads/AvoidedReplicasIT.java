@@ -13,10 +13,12 @@ import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -83,6 +86,7 @@ class AvoidedReplicasIT {
   }
 
   @Test
+  @Tag("alone") // Its scripts occupy two cores.
   @NeedsRedis7("EVAL_RO")
   void aStallByTheClientsOwnSlowReadsMovesNoSuchReadToTheMaster() throws Exception {
     RedisGroup group = stage.group();
@@ -92,7 +96,15 @@ class AvoidedReplicasIT {
     await().until(() -> !master.info("replication").toString().contains(",offset=0,"));
     Map<String, ?> patient = Map.of("socketTimeout", "60s", "callTimeout", "60s");
     RedisFailoverClient client = stage.electing("leader", patient, group.addresses());
-    awaitReplicas(client, 2);
+    Readiness.await(group, client);
+    // Busy replicas reject the last commits of a first start, after which no client could lead.
+    await()
+        .until(
+            () ->
+                group.nodes().stream()
+                    .map(ElectionStage::setting)
+                    .map(Register::parse)
+                    .allMatch(Register::isMarkedSaved));
     try (Callers callers = new Callers()) {
       for (RedisNode replica : replicas) {
         replica.command("CONFIG", "SET", "busy-reply-threshold", "500");
