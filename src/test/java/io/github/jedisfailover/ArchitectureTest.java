@@ -134,7 +134,7 @@ class ArchitectureTest {
     pure(
         "internal.program.doctor",
         List.of(HA + ".topology", HA + ".internal.base.text"),
-        List.of());
+        List.of(HA + ".internal.monitor.election.register.MasterHistory"));
   }
 
   @Test

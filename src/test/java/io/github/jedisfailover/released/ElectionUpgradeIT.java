@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -149,6 +151,21 @@ class ElectionUpgradeIT {
     }
     clients.stop(leader, 1);
     clients.checkWrites();
+    assertHistoryHasGaps(clients.group());
+  }
+
+  /** The release has led the first and the third failover, and has preserved the second's entry. */
+  private static void assertHistoryHasGaps(RedisGroup group) {
+    RedisNode master = group.master();
+    if (master.info("server").get("redis_version").startsWith("6.")) {
+      return; // Its setting is too short for a history.
+    }
+    ElectionRecord record = ElectionStage.record(master);
+    MasterHistory history =
+        MasterHistory.of(List.of(Register.parse(ElectionStage.setting(master))), record);
+    assertThat(history.changes()).hasSize(1);
+    assertThat(history.changes().get(0).formerEpoch()).isGreaterThan(history.knownEpoch(0));
+    assertThat(record.group().configEpoch()).isGreaterThan(history.knownEpoch(1));
   }
 
   /** A new client takes over if its startup delays the leader's heartbeats. It is then replaced. */

@@ -36,7 +36,8 @@ final class Dump {
       FailoverConfig settings,
       ClientFigures figures,
       Parts parts,
-      EventMemory events) {
+      EventMemory events,
+      List<String> masterChanges) {
     Dump dump = new Dump();
     dump.line("jedis-failover dump of client '" + health.client() + "' at " + health.at());
     dump.part("Versions", Versions.all());
@@ -55,6 +56,7 @@ final class Dump {
     }
     dump.opinions(Opinions.of(parts.source()));
     dump.calls(parts.calls());
+    dump.part("Last changes of the master, oldest first", masterChanges);
     dump.part("Last write pause", events.lastWait().map(Dump::wait).stream().toList());
     dump.part(
         "Last events, oldest first", events.all().stream().map(e -> e.at() + " " + e).toList());

@@ -257,7 +257,7 @@ public final class Observation implements AutoCloseable {
 
   public String dump() {
     Parts now = parts;
-    return Dump.of(health(), now.settings().get(), figures, now, memory);
+    return Dump.of(health(), now.settings().get(), figures, now, memory, narrator.changes());
   }
 
   /** All meters go. */

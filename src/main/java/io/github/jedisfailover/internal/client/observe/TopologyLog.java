@@ -8,6 +8,9 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
 public final class TopologyLog {
   private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
   private static final long POLL_MILLIS = 250;
+  private static final int MAX_CHANGES = 10;
 
   private final String owner;
   private final DaemonThreads threads;
@@ -32,6 +36,7 @@ public final class TopologyLog {
   private volatile TopologySnapshot latest = TopologySnapshot.UNKNOWN;
   private final ReplicaLogRule replicas = new ReplicaLogRule(new Replicas());
   private final AvoidLogRule avoidance = new AvoidLogRule(new Avoidance());
+  private final Deque<String> changes = new ArrayDeque<>();
   private boolean polling;
 
   /**
@@ -90,6 +95,16 @@ public final class TopologyLog {
   /** Records that a master answered a write after writes had waited for this long. */
   void resumed(NodeAddress master, Duration waited) {
     update(millis -> masters.resumed(master, waited.toMillis()));
+  }
+
+  /** Returns the latest changes of the master that were logged, oldest first. */
+  List<String> changes() {
+    lock.lock();
+    try {
+      return List.copyOf(changes);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private interface Step {
@@ -166,6 +181,18 @@ public final class TopologyLog {
 
     @Override
     public void replaced(NodeAddress old, NodeAddress master, long epoch, String why, long waited) {
+      if (changes.size() == MAX_CHANGES) {
+        changes.removeFirst();
+      }
+      changes.add(
+          "%s %s -> %s%s, %s%s"
+              .formatted(
+                  clock.wallNow(),
+                  old,
+                  master,
+                  numbered(epoch),
+                  why.isEmpty() ? "switchover" : "failover: the master " + why,
+                  waited(waited)));
       if (why.isEmpty()) {
         log.info(
             "[{}] switchover: {} is the master now{}, replacing {}{}",

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
@@ -89,7 +90,11 @@ public final class Participant {
    * @param random supplies all randomness
    */
   public Participant(
-      MasterSettings settings, boolean mayLead, Departures departures, LongSupplier random) {
+      MasterSettings settings,
+      boolean mayLead,
+      Departures departures,
+      LongSupplier random,
+      Author author) {
     NodeAccess access;
     if (mayLead) {
       access = new RegisterAccess(settings);
@@ -100,7 +105,7 @@ public final class Participant {
       onSurvey = this::follow;
       onOrder = order -> refuse(order, NO_ORDERS);
     }
-    context = new Context(settings, departures, random, access);
+    context = new Context(settings, departures, random, author, access);
     follower = new Follower(context, access);
     health = new ElectionHealth(context, follower);
   }

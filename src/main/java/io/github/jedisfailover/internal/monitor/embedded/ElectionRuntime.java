@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.startup.HostName;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
 import io.github.jedisfailover.internal.monitor.MetricsQueue;
@@ -23,6 +24,7 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
@@ -174,7 +176,10 @@ public final class ElectionRuntime implements AutoCloseable {
             settings,
             config.mayLead(),
             DepartureSwitches.without(config.without()),
-            Entropy.generator());
+            Entropy.generator(),
+            new Author(
+                threads.owner() + HostName.own().map(" on "::concat).orElse(""),
+                () -> clock.wallNow().getEpochSecond()));
     private long wakeAt = clock.millis();
     private int undecided;
 

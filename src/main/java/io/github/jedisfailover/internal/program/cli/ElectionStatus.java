@@ -62,7 +62,12 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
         lines.add(Wrapped.text("Note: " + finding.what() + " " + finding.mend(), "", "  "));
       }
     }
+    history().ifPresent(history -> lines.addAll(history.lines()));
     return lines;
+  }
+
+  private Optional<HistoryStatus> history() {
+    return election.stored().map(stored -> new HistoryStatus(stored.history(), stored.epoch()));
   }
 
   private String leader() {
@@ -104,6 +109,7 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     all.put("obstacles", facts.settle().complete(election.obstacles()));
     all.put("limits", facts.settle().complete(election.leader().limits()));
     all.put("unseen", election.rejected());
+    all.put("history", history().map(HistoryStatus::json).orElse(List.of()));
     return all;
   }
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,8 @@ public record ElectionFacts(
       Set<String> caughtUp,
       int copies,
       long downAfterMillis,
-      boolean paused) {}
+      boolean paused,
+      MasterHistory history) {}
 
   /**
    * One node's register.

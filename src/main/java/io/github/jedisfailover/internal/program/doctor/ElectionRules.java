@@ -131,7 +131,7 @@ final class ElectionRules {
     return switch (origin) {
       case THIS_GROUP -> "Make each host name in the list of nodes resolve to its own server.";
       case OTHER_GROUP ->
-          "Check the master name, the list of nodes and DNS. If the node has left the other group, remove the words that begin with jedis-failover: or jedis-failover-node= from its setting ignore-warnings. It can then be made a replica, which deletes its data.";
+          "Check the master name, the list of nodes and DNS. If the node has left the other group, remove the words that begin with jedis-failover:, jedis-failover-node= or jedis-failover-history= from its setting ignore-warnings. It can then be made a replica, which deletes its data.";
       case LATER_VERSION -> "Upgrade the applications and this command to that version.";
       case NONE ->
           "Another server may have taken a former address of a node. Leave that server alone, and check that the list of nodes leads to the group's own servers. If the server does belong to the group, add it to nodes in the applications. It can then be made a replica, which deletes its data.";

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -27,7 +28,7 @@ class FirstElectionWaitTest {
       IntStream.of(7001, 7002, 7003).mapToObj(port -> new NodeAddress("127.0.0.1", port)).toList();
 
   private final Participant participant =
-      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0);
+      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0, Author.NONE);
   private final Deque<ElectionInput> inputs = new ArrayDeque<>();
   private final Map<Long, NodeAddress> links = new HashMap<>();
   private final List<CoreAction.Note> notes = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -26,7 +27,9 @@ class LastingProblemTest {
   @ParameterizedTest(name = "mayLead: {0}")
   @ValueSource(booleans = {true, false})
   void isLoggedAgainOnlyIfItsKindOrItsNodesChange(boolean mayLead) {
-    participant = new Participant(new MasterSettings("group", 1), mayLead, Departures.ALL, () -> 0);
+    participant =
+        new Participant(
+            new MasterSettings("group", 1), mayLead, Departures.ALL, () -> 0, Author.NONE);
     configure(7001, 7002, 7003);
     for (String reason : List.of("Connect timed out", "No route to host", "Connection refused")) {
       failConnections(reason);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -17,7 +18,7 @@ class LateSurveyTest {
   private static final String BLAME = "reaches no node";
 
   private final Participant participant =
-      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0);
+      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0, Author.NONE);
 
   @BeforeEach
   void beginSurvey() {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +61,8 @@ final class Deployment {
                   Set.of(),
                   copies,
                   downAfterMillis,
-                  false)),
+                  false,
+                  MasterHistory.NONE)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),
           new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, settings),

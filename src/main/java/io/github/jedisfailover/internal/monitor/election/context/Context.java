@@ -41,6 +41,7 @@ public final class Context {
   private final MasterSettings settings;
   private final Departures departures;
   private final LongSupplier random;
+  private final Author author;
   private final String id;
   private final List<ElectionAction> actions = new ArrayList<>();
   private final Map<Long, NodeChannel> channels = new TreeMap<>();
@@ -58,10 +59,15 @@ public final class Context {
   private long lastLink;
 
   public Context(
-      MasterSettings settings, Departures departures, LongSupplier random, Routes.Probe probe) {
+      MasterSettings settings,
+      Departures departures,
+      LongSupplier random,
+      Author author,
+      Routes.Probe probe) {
     this.settings = settings;
     this.departures = departures;
     this.random = random;
+    this.author = author;
     this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
     routes = new Routes(this, settings.name(), probe);
   }
@@ -77,6 +83,10 @@ public final class Context {
   /** Names this participant's connections, and a group that it founds. */
   public String id() {
     return id;
+  }
+
+  public Author author() {
+    return author;
   }
 
   public Routes routes() {

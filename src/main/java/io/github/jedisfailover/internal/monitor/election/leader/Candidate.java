@@ -226,6 +226,7 @@ public final class Candidate implements Seizure.Owner {
             term,
             registers.recordOf(node).orElse(null),
             "",
+            null,
             error -> stored(seizure, error));
       }
     }

@@ -45,6 +45,7 @@ public final class Leader implements LeaderLinks.Listener {
 
   private final Context context;
   private final String name;
+  private final HistoryKeeper history;
   private final LeaderLinks links;
   private final SentinelCore core;
   private final Announcer announcer;
@@ -80,7 +81,8 @@ public final class Leader implements LeaderLinks.Listener {
     this.inheritedLeaseMillis = inheritedLeaseMillis;
     name = context.settings().name();
     tickedAt = context.now();
-    links = new LeaderLinks(context, rank, first, elected, this);
+    history = new HistoryKeeper(context.author());
+    links = new LeaderLinks(context, rank, first, elected, history, this);
     announcer = new Announcer(context, first, own);
     labels = new NodeLabels(context, links);
     context.routes().use(first);
@@ -217,7 +219,7 @@ public final class Leader implements LeaderLinks.Listener {
     } else if (coreIsPaused != orders.pausesFailovers()) {
       coreIsPaused = !coreIsPaused;
       step(new CoreInput.Pause(coreIsPaused));
-    } else if (links.beginJoins()) {
+    } else if (links.beginJoins(commits.latest())) {
       commits.propose(commits.latest()); // Only a leader that is not deposed can commit this.
     } else if (context.now() >= nextTickAt()) {
       tickedAt = context.now();
@@ -271,6 +273,7 @@ public final class Leader implements LeaderLinks.Listener {
         next = next.withFlags(next.suspect(), true);
       }
     }
+    history.note(commits.latest(), next, actions, orders.runsSettle());
     announcer.noteStep(input, actions);
     carryOut(commits.submit(next, actions));
   }

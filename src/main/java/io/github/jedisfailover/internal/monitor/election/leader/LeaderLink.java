@@ -202,7 +202,7 @@ final class LeaderLink {
    *
    * @param saves whether the node saves its role and register even if the commit needs no rewrite
    */
-  void write(ElectionRecord record, boolean saves) {
+  void write(ElectionRecord record, String history, boolean saves) {
     if (hasStored(record) || !context.isDue(writeAt)) {
       return;
     }
@@ -223,6 +223,7 @@ final class LeaderLink {
                 record.term(),
                 record,
                 label,
+                history,
                 error -> {
                   stored = error.isEmpty() && changes == known ? record.sequence() : stored;
                   written = error.isEmpty() ? written : "";

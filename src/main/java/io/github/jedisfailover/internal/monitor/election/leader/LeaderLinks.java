@@ -48,6 +48,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
   private final String rank;
   private final ElectionRecord first;
   private final Listener listener;
+  private final HistoryKeeper history;
   private final Map<NodeAddress, LeaderLink> links = new TreeMap<>();
 
   /**
@@ -59,11 +60,13 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
       String rank,
       ElectionRecord first,
       Collection<Seizure> elected,
+      HistoryKeeper history,
       Listener listener) {
     this.context = context;
     this.rank = rank;
     this.first = first;
     this.listener = listener;
+    this.history = history;
     for (Seizure seizure : elected) {
       if (seizure.isSeized()) {
         LeaderLink link = new LeaderLink(context, seizure.channel.node());
@@ -71,6 +74,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
         link.state = LeaderLink.State.JOINED;
         links.put(link.address, link);
         seizure.handTo(this);
+        history.adopt(seizure.report().register(), first);
       }
     }
   }
@@ -149,13 +153,14 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
   }
 
   /** Lets the nodes that were seized until now join after the next commit, if there are any. */
-  boolean beginJoins() {
+  boolean beginJoins(ElectionRecord latest) {
     boolean any = false;
     for (LeaderLink link : links.values()) {
       if (link.state == LeaderLink.State.SEIZING
           && link.seizure != null
           && link.seizure.isSeized()) {
         link.state = LeaderLink.State.JOINING;
+        history.adopt(link.seizure.report().register(), latest);
         any = true;
       }
     }
@@ -207,7 +212,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
   public void write(ElectionRecord record, Members holders, boolean masterMustSave) {
     LeaderLink saving = masterMustSave ? carrier(record.master()).orElse(null) : null;
     List<LeaderLink> members = carriers(holders.all());
-    members.forEach(link -> link.write(record, link == saving));
+    members.forEach(link -> link.write(record, history.text(), link == saving));
     if (saving != null && !members.contains(saving)) {
       saving.savePromotion();
     }

@@ -40,6 +40,7 @@ final class OperatorOrders {
 
   private final List<CoreAction> answers = new ArrayList<>();
   private long lastOrderAt;
+  private long settleTicket = -1;
 
   OperatorOrders(Context context, LeaderLinks links, NodeLabels labels, Commits commits) {
     this.context = context;
@@ -72,6 +73,10 @@ final class OperatorOrders {
     return !tickets.isEmpty();
   }
 
+  boolean runsSettle() {
+    return tickets.contains(settleTicket);
+  }
+
   boolean areAllAnswered() {
     return tickets.isEmpty() && answers.isEmpty();
   }
@@ -93,6 +98,7 @@ final class OperatorOrders {
   /** Removes the next command from the queue, for the core to execute. */
   CoreInput take() {
     ElectionInput.Operator next = queue.remove();
+    settleTicket = next.order() instanceof Order.Settle ? next.ticket() : settleTicket;
     return new CoreInput.Operator(next.ticket(), withRecordedAddress(next.order()));
   }
 

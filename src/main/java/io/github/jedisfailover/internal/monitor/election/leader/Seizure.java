@@ -207,6 +207,7 @@ final class Seizure {
    *
    * @param runId the node's run ID, or the register's previous one to keep it invalid
    * @param label the node ID; empty to keep the label that the node has
+   * @param history the text of the history; {@code null} to keep the one that the node has
    * @param callback receives the error, which is empty if the node has stored the value
    */
   String write(
@@ -214,11 +215,14 @@ final class Seizure {
       long term,
       @Nullable ElectionRecord record,
       String label,
+      @Nullable String history,
       Consumer<String> callback) {
     Register register = register(runId, term, record, label);
     if (!hasRoomFor(register)) {
       register = register.withLabel("");
     }
+    Register whole = history == null ? register : register.withHistory(history);
+    register = !report().info().isRedis6() && fits(whole) ? whole : register.withHistory("");
     String value = register.text();
     context
         .routes()
@@ -246,14 +250,18 @@ final class Seizure {
         .withLabel(keeps ? found.label() : label);
   }
 
-  /** Whether the node could also store the records of a failover. */
+  /** Whether the node could also store the records of a failover. The history can be left out. */
   boolean hasRoomFor(Register register) {
+    return fits(register.withHistory(""));
+  }
+
+  private boolean fits(Register register) {
     return register.text().length() + FAILOVER_GROWTH <= report().maxLength();
   }
 
-  /** Removes the register and the label, so that the node can join another group. */
+  /** Removes the register, the label and the history, so that the node can join another group. */
   void erase() {
-    String words = report().register().withLabel("").operatorWords();
+    String words = report().register().withLabel("").withHistory("").operatorWords();
     file().overwritten(Register.parse(words));
     channel.send(List.of(List.of("CONFIG", "SET", Register.SETTING, words)), replies -> {});
   }

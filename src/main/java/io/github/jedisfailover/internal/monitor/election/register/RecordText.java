@@ -154,7 +154,7 @@ final class RecordText {
     return new Promotion(words[0], words[1], number(words[2]));
   }
 
-  private static byte[] deflate(byte[] text) {
+  static byte[] deflate(byte[] text) {
     Deflater deflater = new Deflater();
     try {
       deflater.setInput(text);
@@ -166,7 +166,7 @@ final class RecordText {
     }
   }
 
-  private static String inflate(byte[] packed) {
+  static String inflate(byte[] packed) {
     Inflater inflater = new Inflater();
     try {
       inflater.setInput(packed);

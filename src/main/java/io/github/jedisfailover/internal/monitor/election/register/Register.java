@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The value of one node's {@code ignore-warnings} setting. Redis reads that setting only at startup
  * and does not replicate it. The register is one word in it, after the operator's own words.
  *
- * @param operatorWords the rest of the setting, which every write preserves, and the node's label
+ * @param operatorWords the rest of the setting, which every write preserves, the node's label and
+ *     the history
  * @param runId the process to which the register was written. In any other process the register
  *     comes from an older configuration file, and lacks later commits
  * @param clientId the connection that wrote it
@@ -47,6 +48,9 @@ public record Register(
 
   /** Earlier releases preserve a label, because it does not begin with {@link #PREFIX}. */
   private static final String LABEL = "jedis-failover-node=";
+
+  /** Earlier releases preserve this word too. */
+  private static final String HISTORY = "jedis-failover-history=";
 
   private static final Pattern NODE_ID = Pattern.compile("\\w{1,32}");
 
@@ -122,6 +126,29 @@ public record Register(
     words.removeIf(word -> word.isEmpty() || word.startsWith(LABEL));
     if (record != null && !nodeId.isEmpty()) {
       words.add(LABEL + record.groupId() + "/" + nodeId);
+    }
+    return new Register(kind, String.join(" ", words), runId, clientId, promised, record);
+  }
+
+  /** The history counts only beside a record of its group, like a label. */
+  MasterHistory history(String groupId) {
+    MasterHistory found = MasterHistory.NONE;
+    if (record != null && record.groupId().equals(groupId)) {
+      for (String word : operatorWords.split(" ")) {
+        if (word.startsWith(HISTORY)) {
+          found = found.merge(HistoryText.decode(word.substring(HISTORY.length()), groupId));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Replaces any history with this {@link HistoryText}. An empty text removes it. */
+  public Register withHistory(String text) {
+    List<String> words = new ArrayList<>(List.of(operatorWords.split(" ")));
+    words.removeIf(word -> word.isEmpty() || word.startsWith(HISTORY));
+    if (!text.isEmpty()) {
+      words.add(HISTORY + text);
     }
     return new Register(kind, String.join(" ", words), runId, clientId, promised, record);
   }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
@@ -98,7 +99,8 @@ public final class ElectionWarmUp {
             new MasterSettings(GROUP, 1).with(MasterOption.COPIES, copies),
             true,
             Departures.ALL,
-            () -> now);
+            () -> now,
+            Author.NONE);
     inputs.clear();
     inputs.add(new ElectionInput.Nodes(new CoreInput.Seeds(GROUP, NODES, Map.of()), Map.of()));
     NODES.forEach(node -> inputs.add(new ElectionInput.Subscribed(node, "")));

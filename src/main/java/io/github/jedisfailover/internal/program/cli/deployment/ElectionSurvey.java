@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
@@ -197,7 +198,10 @@ final class ElectionSurvey {
         stored.group().nodes().level(),
         stored.copies(),
         stored.downAfterMillis(),
-        stored.paused());
+        stored.paused(),
+        MasterHistory.of(
+            own.stream().flatMap(a -> a.report().stream()).map(NodeReport::register).toList(),
+            stored));
   }
 
   private List<NodeAddress> missing(List<NodeAddress> known) {

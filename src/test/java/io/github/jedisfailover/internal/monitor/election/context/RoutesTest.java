@@ -26,7 +26,12 @@ class RoutesTest {
   @Test
   void onlyAChangedRecordRenewsTheMap() {
     Routes routes =
-        new Context(new MasterSettings("g", 1), Departures.ALL, () -> 1, (channel, result) -> {})
+        new Context(
+                new MasterSettings("g", 1),
+                Departures.ALL,
+                () -> 1,
+                Author.NONE,
+                (channel, result) -> {})
             .routes();
     routes.use(record());
     NodeMap map = routes.map();

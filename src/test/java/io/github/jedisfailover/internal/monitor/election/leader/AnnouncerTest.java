@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -28,7 +29,12 @@ class AnnouncerTest implements LeaderLinks.Listener {
   @Test
   void anOrderWaitsForTheReplicasThatALateReplyOfTheMasterOutdates() {
     Context context =
-        new Context(new MasterSettings("g", 1), Departures.ALL, () -> 1, (channel, result) -> {});
+        new Context(
+            new MasterSettings("g", 1),
+            Departures.ALL,
+            () -> 1,
+            Author.NONE,
+            (channel, result) -> {});
     PersistentState.Group group =
         new PersistentState.Group("g", MASTER.address(), 0, 0, List.of(), List.of());
     Members members = Members.of(Set.of(MASTER.address(), REPLICA.address()));
@@ -36,7 +42,8 @@ class AnnouncerTest implements LeaderLinks.Listener {
         new ElectionRecord(
             "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false);
     Announcer announcer = new Announcer(context, record, heartbeat -> {});
-    LeaderLinks links = new LeaderLinks(context, "0", record, List.of(), this);
+    LeaderLinks links =
+        new LeaderLinks(context, "0", record, List.of(), new HistoryKeeper(Author.NONE), this);
     announcer.change(
         new CoreAction.PublishTopology("g", TopologySnapshot.UNKNOWN, MasterProcess.ANY, ""));
     context.beginStep(1_100, Long.MAX_VALUE);

@@ -63,7 +63,7 @@ final class RecordCheck {
     Register register = Register.parse(node.setting);
     ElectionRecord record = world.routes.stored(register.record(), connection.client);
     world.check(
-        register.withLabel("").operatorWords().equals(node.file.operatorWords)
+        register.withLabel("").withHistory("").operatorWords().equals(node.file.operatorWords)
             && register.kind() != Register.Kind.DAMAGED,
         "%s has the setting %s",
         node,

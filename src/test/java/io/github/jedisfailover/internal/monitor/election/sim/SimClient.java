@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -109,7 +110,8 @@ final class SimClient extends Host {
                 .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             mayLead,
             Departures.ALL,
-            clock.random.split()::nextLong);
+            clock.random.split()::nextLong,
+            new Author(toString(), () -> 0));
   }
 
   void configure(List<NodeAddress> nodes) {
