@@ -15,6 +15,44 @@ quoted() {
   printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
 }
 
+fail() {
+  printf 'start.sh: %s\n' "$1" >&2
+  exit 1
+}
+
+# Prints the last value of the setting $1 in the file $2 and in the files that it includes.
+setting() {
+  tr -d '\r' <"$2" | grep -iE "^[[:space:]]*($1|include)[[:space:]]" | while read -r name value; do
+    value=${value#[\"\']} value=${value%[\"\']}
+    case $name in
+      [Ii]*) for file in $value; do [ ! -e "$file" ] || setting "$1" "$file"; done ;;
+      *) printf '%s\n' "$value" ;;
+    esac
+  done | tail -n 1
+}
+
+# Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.
+check_data() {
+  dir=$(setting dir "$1") aof=$(setting appendfilename "$1") parts=$(setting appenddirname "$1")
+  snapshot=$(setting dbfilename "$1")
+  aof=${aof:-appendonly.aof} parts=${dir:-$PWD}/${parts:-appendonlydir} snapshot=${dir:-$PWD}/${snapshot:-dump.rdb}
+  found=
+  [ ! -e "${dir:-$PWD}/$aof" ] || found=${dir:-$PWD}/$aof
+  [ ! -e "$parts/$aof.manifest" ] || found=$parts
+  if ! setting appendonly "$1" | grep -qix yes; then
+    [ -z "$found" ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off, first run SAVE, CONFIG SET appendonly no and CONFIG REWRITE."
+  elif [ -z "$found" ] && [ -s "$snapshot" ]; then
+    for file in "$parts/$aof"*; do
+      [ ! -s "$file" ] || fail "$parts has data but no manifest. Restore the manifest, or move the directory away."
+    done
+    fail "The append-only file is missing, and $snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+  fi
+}
+
+if [ -e "$conf" ] && setting appendonly "$conf" | grep -qix yes; then
+  check_data "$scripts/redis.conf"
+fi
+
 passwords=$(quoted ">$REDIS_PASSWORD")
 if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then
   passwords="$passwords $(quoted ">$REDIS_EXTRA_PASSWORD")"

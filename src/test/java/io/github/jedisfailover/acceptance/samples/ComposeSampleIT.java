@@ -78,7 +78,8 @@ class ComposeSampleIT {
   @Test
   void theRewriteWordIsAddedOnceToASavedState() {
     project.compose("up --detach redis-1");
-    String words = "ARM64-COW-BUG jedis-failover:state jedis-failover-node=group/node";
+    String words =
+        "ARM64-COW-BUG jedis-failover-history=AA-_ jedis-failover:state jedis-failover-node=group/node";
     awaitWords("jedis-failover-rewrite=yes");
     sample.redis("redis-1", "CONFIG SET ignore-warnings \"" + words + "\"");
     for (int start = 0; start < 2; start++) {
@@ -107,6 +108,34 @@ class ComposeSampleIT {
             project.compose("run --rm -T --entrypoint sh redis-1 -c 'exec 2>&1; " + script + "'"))
         .containsPattern("sed: .*No space left on device")
         .endsWith("failed\n" + saved);
+  }
+
+  @Test
+  void aStartThatWouldIgnoreTheDataIsRefusedUntilTheCauseIsRemoved() {
+    project.compose("up --detach redis-1");
+    awaitWords("jedis-failover-rewrite=yes");
+    sample.redis("redis-1", "REPLICAOF NO ONE");
+    sample.redis("redis-1", "CONFIG SET min-replicas-to-write 0");
+    assertThat(sample.redis("redis-1", "SET order paid")).isEqualTo("OK");
+    sample.redis("redis-1", "SAVE");
+    project.compose("stop redis-1");
+    String twice = "for i in 1 2; do timeout 20 sh $scripts/start.sh || echo failed $?; done";
+
+    assertThat(
+            inVolume(
+                "scripts=/tmp/off; cp -r /etc/redis $scripts; echo appendonly no >>$scripts/redis.conf; "
+                    + twice))
+        .containsSubsequence("appendonly is off", "failed 1", "appendonly is off", "failed 1");
+    assertThat(inVolume("scripts=/etc/redis; rm -r appendonly*; " + twice))
+        .containsSubsequence("file is missing", "failed 1", "file is missing", "failed 1");
+
+    inVolume("mv dump.rdb appendonly.aof");
+    project.compose("start redis-1");
+    await().untilAsserted(() -> assertThat(sample.redis("redis-1", "GET order")).isEqualTo("paid"));
+  }
+
+  private String inVolume(String script) {
+    return project.compose("run --rm -T --entrypoint sh redis-1 -c 'exec 2>&1; " + script + "'");
   }
 
   private void awaitWords(String words) {
