@@ -77,8 +77,18 @@ package_is_empty() {
   done
 }
 
+loopback_of() {
+  getent ahosts "$1" | awk '$1 ~ /^(127\.|::1$)/ { print $1; exit }'
+}
+
 is_loopback() {
-  getent ahosts "$1" | grep -Eq '^(127\.|::1 )'
+  [ -n "$(loopback_of "$1")" ]
+}
+
+# Debian resolves a host's own name to 127.0.1.1, and the monitors replace that address with the network address.
+is_own_name() {
+  case $1 in localhost | *:*) return 1 ;; *[!0-9.]*) ;; *) return 1 ;; esac
+  [ "$(loopback_of "$1")" = "$(loopback_of "$(uname -n)")" ]
 }
 
 node_responds() {
@@ -96,11 +106,10 @@ case $("$server-server" --version) in
   *' v='[1-6].*) fail 'These files need Redis 7.0 or later, or Valkey.' ;;
 esac
 each_file check
-if is_loopback 'redis-0'; then
+if is_loopback 'redis-0' && ! is_own_name 'redis-0'; then
   for other in redis-0 redis-1 redis-2; do
-    is_loopback "$other" || fail "redis-0 resolves to a loopback address here, which the other nodes cannot use. Nothing was changed.
-In the line for redis-0 in /etc/hosts, replace that address (usually 127.0.1.1) with this host's network address, and run this script again.
-If cloud-init manages that file, also change its template in /etc/cloud/templates."
+    is_loopback "$other" || fail "redis-0 resolves to a loopback address here, which the other nodes cannot use, and is not this host's own name. Nothing was changed.
+Give the name this host's network address in /etc/hosts, or run init with another name."
   done
 fi
 if [ ! -e "$etc/node.conf" ]; then
@@ -145,9 +154,12 @@ fi
 systemctl daemon-reload
 systemctl enable --now "$server-$instance.service" ${monitor:+"jedis-failover-$instance.service"}
 
+# A reply at the node's name also shows that this is the right host.
+set --
+is_loopback 'redis-0' || set -- -h 'redis-0'
 deadline=$(($(date +%s) + 60))
 while :; do
-  reply=$(timeout 10 "$admin" redis-cli PING 2>&1) || :
+  reply=$(timeout 10 "$admin" redis-cli "$@" PING 2>&1) || :
   case $reply in PONG | LOADING* | MASTERDOWN*) break ;; esac
   [ "$(date +%s)" -lt "$deadline" ] || fail "The server does not respond ($reply). See: journalctl -u $server-$instance"
   sleep 1

@@ -20,8 +20,14 @@ case ${1:--} in
     shift
     REDISCLI_AUTH=$(tr -d '\r' <"$etc/operator.password")
     export REDISCLI_AUTH
+    # The node's name can resolve to 127.0.1.1 here, where the server may not listen.
+    address=$(awk '$1 == "bind" { first = $2 } END { gsub(/^-|["\r]/, "", first); print first }' "$etc/node.conf")
+    case $address in
+      '' | '*' | 0.0.0.0) address=127.0.0.1 ;;
+      '::*' | ::) address=::1 ;;
+    esac
 {{?tls}}    set -- --tls --cacert "$etc/tls/ca.crt" --cert "$etc/tls/tls.crt" --key "$etc/tls/tls.key" "$@"
-    exec {{server}}-cli -h '{{host}}' -p {{port}} --user operator "$@"
+    exec {{server}}-cli -h "$address" -p {{port}} --user operator "$@"
     ;;
   -* | init | monitor) ;;
   *)

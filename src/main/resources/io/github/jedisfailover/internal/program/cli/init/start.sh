@@ -110,7 +110,7 @@ divide() {
   IFS=" 	"
   for word in $1; do
     case $word in
-      jedis-failover:* | jedis-failover-node=*) election="$election $word" ;;
+      jedis-failover:* | jedis-failover-node=* | jedis-failover-history=*) election="$election $word" ;;
       *) own="$own $word" ;;
     esac
     case $word in jedis-failover:1:*) term=${word#*:*:*:*:} term=${term%%:*} ;; esac
@@ -159,7 +159,7 @@ fi
 
 divide "$configured"
 words=$own leftover=$election leftover_term=$term had_aof=''
-remove='remove the words that begin with jedis-failover: or jedis-failover-node= from ignore-warnings in your configuration files'
+remove='remove the words that begin with jedis-failover:, jedis-failover-node= or jedis-failover-history= from ignore-warnings in your configuration files'
 if [ -e "$state" ] || [ -L "$state" ]; then
   text=$(cat -- "$state") || fail "Cannot read $state."
   case $text in

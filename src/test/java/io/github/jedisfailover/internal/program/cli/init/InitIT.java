@@ -199,6 +199,23 @@ class InitIT {
             });
   }
 
+  /** The name resolves to 127.0.0.1, as a host's own name resolves to 127.0.1.1 on Debian. */
+  @Test
+  void theAdminScriptConnectsToTheBoundAddress() throws Exception {
+    try (RedisServers kit = RedisServers.open();
+        Shell shell = new Shell(root, "Redis 7.0")) {
+      int port = kit.ports().any("127.0.0.2");
+      StagedNode.init(
+          shell,
+          root,
+          "--bind 127.0.0.2 --nodes localhost:%d,localhost:1024,localhost:1025 --tls %s"
+              .formatted(port, TlsSecret.create(root.resolve("certs")).directory()));
+      StagedNode node = new StagedNode(shell, root, "redis", port);
+      node.install();
+      assertThat(node.redis("CLIENT INFO")).contains("laddr=127.0.0.2:");
+    }
+  }
+
   @Test
   void systemdAcceptsTheUnits() throws IOException {
     SearchPath.assumeInstalled("systemd-analyze");
@@ -227,7 +244,7 @@ class InitIT {
 
       shell.stub("getent", "[ $2 = a ] && echo 127.0.1.1 STREAM || echo 192.0.2.1 STREAM");
       assertThat(shell.start(install).ends(1)).contains("a resolves to a loopback address");
-      shell.stub("getent", "echo 192.0.2.1 STREAM");
+      shell.stub("uname", "echo a");
 
       shell.run("touch active; redis-cli SET key value");
       assertThat(shell.start(install).ends(1)).contains("may have data");

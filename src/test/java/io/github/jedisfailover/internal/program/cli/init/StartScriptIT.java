@@ -17,8 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The start script with real servers, which listen only on a Unix socket. */
 class StartScriptIT {
   private static final String START = "exec sh start.sh state.conf 'my \"redis\".conf'";
-  private static final String OLD = "jedis-failover:1:run:7:2:-:aa jedis-failover-node=g/n";
-  private static final String NEW = "jedis-failover:1:run:1:10:-:bb jedis-failover-node=g/n";
+  private static final String OLD =
+      "jedis-failover:1:run:7:2:-:aa jedis-failover-node=g/n jedis-failover-history=a-_";
+  private static final String NEW =
+      "jedis-failover-history=b jedis-failover:1:run:1:10:-:bb jedis-failover-node=g/n";
   private static final String YES = "jedis-failover-rewrite=yes ";
   private static final String REDIS = "Redis 7.0";
 
@@ -107,6 +109,7 @@ class StartScriptIT {
     start().stop();
     configure("ignore-warnings \"" + NEW + "\"");
     assertRefused(START, "later election term (10)");
+    assertRefused(START, "or jedis-failover-history= from");
     configure("include missing.conf");
     assertRefused(START, "Cannot read missing.conf");
     configure("include 'my \"redis\".conf'");
