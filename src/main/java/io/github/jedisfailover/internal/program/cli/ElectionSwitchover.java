@@ -30,7 +30,8 @@ final class ElectionSwitchover {
 
   private ElectionSwitchover() {}
 
-  static Change run(DeploymentAccess target, Optional<NodeAddress> wanted, Terminal terminal) {
+  static Change run(
+      DeploymentAccess target, Optional<NodeAddress> wanted, Terminal terminal, boolean json) {
     try (Collector collector = new Collector(target)) {
       Facts facts = collector.look();
       ElectionFacts election =
@@ -55,7 +56,7 @@ final class ElectionSwitchover {
             terminal,
             "switchover",
             () -> {
-              gap.set(SwitchoverCommand.measure(client, next));
+              gap.set(SwitchoverCommand.measure(client, Optional.of(from), next, json));
               DaemonThreads.pause(DISMISSAL_MILLIS);
             });
         NodeAddress to = SwitchoverCommand.newMaster(client);

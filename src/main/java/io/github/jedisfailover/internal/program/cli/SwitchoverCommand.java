@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -58,7 +59,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     DeploymentAccess named = DeploymentReader.read(connection, around.environment());
     Optional<NodeAddress> wanted = Optional.ofNullable(to).map(NodeAddress::parse);
     if (named.monitors().isEmpty()) {
-      ElectionSwitchover.run(named, wanted, around.terminal()).tell(around.terminal(), json);
+      ElectionSwitchover.run(named, wanted, around.terminal(), json).tell(around.terminal(), json);
       return Exit.FINE;
     }
     DeploymentAccess target;
@@ -69,7 +70,7 @@ final class SwitchoverCommand implements Callable<Integer> {
     }
     try (RedisFailoverClient client = client(target)) {
       Optional<NodeAddress> from = master(client);
-      GapProbe.Gap gap = measure(client, wanted);
+      GapProbe.Gap gap = measure(client, from, wanted, json);
       NodeAddress now = newMaster(client);
       new Change("switchover", target.group(), from, now, gap, List.of())
           .tell(around.terminal(), json);
@@ -77,9 +78,28 @@ final class SwitchoverCommand implements Callable<Integer> {
     }
   }
 
-  static GapProbe.Gap measure(RedisFailoverClient client, Optional<NodeAddress> wanted) {
-    return GapProbe.during(
-        client, () -> wanted.ifPresentOrElse(client::switchover, client::switchover));
+  /**
+   * Runs the switchover.
+   *
+   * @param json whether a refusal must keep the monitor's reply, which scripts compare
+   */
+  static GapProbe.Gap measure(
+      RedisFailoverClient client,
+      Optional<NodeAddress> from,
+      Optional<NodeAddress> wanted,
+      boolean json) {
+    try {
+      return GapProbe.during(
+          client, () -> wanted.ifPresentOrElse(client::switchover, client::switchover));
+    } catch (SwitchoverFailedException e) {
+      boolean noCandidate = String.valueOf(e.getMessage()).contains("NOGOODSLAVE");
+      if (!json && noCandidate && wanted.isPresent() && wanted.equals(from)) {
+        throw new ExitException(
+            Exit.REFUSED,
+            wanted.get() + " is already the master. Name a replica with --to, or omit the option.");
+      }
+      throw e;
+    }
   }
 
   static NodeAddress newMaster(RedisFailoverClient client) {

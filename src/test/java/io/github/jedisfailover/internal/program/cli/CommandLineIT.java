@@ -130,6 +130,11 @@ class CommandLineIT {
             .json();
     assertThat(stranger.get("error").getAsString()).contains("NOGOODSLAVE");
     assertThat(stranger.get("status").getAsInt()).isEqualTo(Exit.REFUSED);
+    assertThat(
+            Printed.here("switchover", "-s", sentinel, "--to", "" + group.master())
+                .ends(Exit.REFUSED)
+                .err())
+        .contains("is already the master");
     assertThat(Printed.here("promote", replica, "-n", replica).ends(Exit.REFUSED).err())
         .containsIgnoringWhitespaces("monitors, which would undo a manual promotion");
     Printed.here("promote", replica, "-s", sentinel).ends(Exit.USAGE);

@@ -101,6 +101,16 @@ class NodeElectionCommandsIT {
   }
 
   @Test
+  void aSwitchoverToTheMasterIsExplainedOnlyInText() {
+    stage.awaitHealthy(stage.client(ORDERS));
+    assertThat(run(first, "switchover --to " + master).ends(Exit.REFUSED).err())
+        .contains(master + " is already the master")
+        .doesNotContain("NOGOODSLAVE");
+    JsonObject json = run(first, "switchover --json --to " + master).ends(Exit.REFUSED).json();
+    assertThat(json.get("error").getAsString()).contains("NOGOODSLAVE");
+  }
+
+  @Test
   void statusShowsWhichNodesSaveTheirState() {
     second.command("CONFIG", "SET", "ignore-warnings", "jedis-failover-rewrite=no");
     stage.awaitHealthy(stage.client(ORDERS));
