@@ -55,6 +55,7 @@ final class ReplicaLogRule {
     private final long since;
     private long countsFrom;
     private boolean reported;
+    private boolean reportedReachable; // It was reported while the node answered.
     private boolean expected; // The cause is not the replica itself.
     private boolean replaced; // It was the master before a failover.
 
@@ -105,7 +106,11 @@ final class ReplicaLogRule {
     for (NodeView replica : now.replicas()) {
       NodeAddress address = replica.address();
       if (!replica.fitForReads()) {
-        outages.putIfAbsent(address, new Outage(millis, millis < quietUntil));
+        Outage outage =
+            outages.computeIfAbsent(address, any -> new Outage(millis, millis < quietUntil));
+        if (outage.reported && replica.reachable() && !isReachableReplica(before, address)) {
+          outage.countsFrom = millis; // It has returned, and needs time to synchronize.
+        }
       } else if (outages.containsKey(address)) {
         recovered(address, outages.remove(address), millis);
       } else if (begun && millis >= quietUntil && !isReplica(before, address)) {
@@ -131,6 +136,10 @@ final class ReplicaLogRule {
     return false;
   }
 
+  private static boolean isReachableReplica(TopologySnapshot snapshot, NodeAddress node) {
+    return snapshot.replicas().stream().anyMatch(r -> r.reachable() && r.address().equals(node));
+  }
+
   private void recovered(NodeAddress replica, Outage outage, long millis) {
     boolean noticed = !outage.expected && millis - outage.since >= SHORT_OUTAGE;
     if (begun && (outage.reported || noticed)) {
@@ -143,19 +152,24 @@ final class ReplicaLogRule {
     for (NodeView replica : seen.replicas()) {
       Outage outage = outages.get(replica.address());
       long delay = replica.reachable() ? WITHOUT_LINK : AWAY;
-      if (begun && outage != null && isUnreported(outage) && millis - outage.countsFrom >= delay) {
+      if (begun && outage != null && isUnreported(replica) && millis - outage.countsFrom >= delay) {
         outage.reported = true;
+        outage.reportedReachable = replica.reachable();
         output.lost(replica);
       }
     }
   }
 
-  private boolean isUnreported(@Nullable Outage outage) {
-    return outage != null && !outage.reported && hasReachableMaster(seen);
+  /** A node that was reported as lost is reported again if it returns but does not replicate. */
+  private boolean isUnreported(NodeView replica) {
+    Outage outage = outages.get(replica.address());
+    return outage != null
+        && !(replica.reachable() ? outage.reportedReachable : outage.reported)
+        && hasReachableMaster(seen);
   }
 
   /** Whether a line will become due without any further event. */
   boolean hasPendingReport() {
-    return begun && seen.replicas().stream().anyMatch(r -> isUnreported(outages.get(r.address())));
+    return begun && seen.replicas().stream().anyMatch(this::isUnreported);
   }
 }

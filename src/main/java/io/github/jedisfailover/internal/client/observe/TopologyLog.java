@@ -255,7 +255,14 @@ public final class TopologyLog {
     @Override
     public void lost(NodeView replica) {
       String state = HealthRule.stateOf(replica);
-      if (replica.reachable()) {
+      if (replica.reachable() && !replica.syncing() && !replica.linkUp()) {
+        log.warn(
+            "[{}] replica {} serves no reads because it {}. A missing or wrong masterauth is a"
+                + " likely cause. Check its log",
+            owner,
+            replica.address(),
+            state);
+      } else if (replica.reachable()) {
         log.warn("[{}] replica {} serves no reads because it {}", owner, replica.address(), state);
       } else {
         log.warn(

@@ -122,6 +122,34 @@ class ReplicaLogRuleTest {
   }
 
   @Test
+  void theOldMasterIsLoggedIfItReturnsButDoesNotReplicate() {
+    rule.replaced(A, 10_000);
+    rule.changed(of(master(B, true), replica(A, false)), 10_000);
+    assertLoggedOnceAfterItsReturn(master(B, true), A);
+  }
+
+  @Test
+  void aLostReplicaIsLoggedAgainIfItReturnsButDoesNotReplicate() {
+    group(10_000, true, false);
+    rule.reportDue(13_000);
+    logged.clear();
+    assertLoggedOnceAfterItsReturn(master(A, true), B);
+  }
+
+  private void assertLoggedOnceAfterItsReturn(NodeView master, NodeAddress node) {
+    TopologySnapshot unlinked =
+        of(master, new NodeView(node, NodeRole.REPLICA, true, false, false));
+    rule.changed(unlinked, 60_000);
+    rule.changed(unlinked, 70_000);
+    rule.reportDue(74_999);
+    assertThat(logged).isEmpty();
+    assertThat(rule.hasPendingReport()).isTrue();
+    rule.reportDue(75_000);
+    assertThat(logged).containsExactly("lost " + node);
+    assertThat(rule.hasPendingReport()).isFalse();
+  }
+
+  @Test
   void logsAnAddedReplicaUnlessItIsDiscoveredAtStartup() {
     rule.changed(of(master(A, true), replica(B, true), replica(C, true)), 100);
     assertThat(logged).isEmpty();
