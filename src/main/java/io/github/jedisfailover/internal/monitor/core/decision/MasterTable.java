@@ -395,7 +395,7 @@ public record MasterTable(
     Optional<ReplicationStatus> start =
         complete && !master.info().linkUp() && !master.isBlank()
             ? Optional.of(master)
-            : upstreamOf(master);
+            : upstreamOf(master).or(() -> Optional.of(master).filter(this::isFirstMaster));
     ReplicationStatus first = start.or(() -> PromotionRule.sentinelChoice(others)).orElse(master);
     ReplicationStatus best =
         PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
@@ -412,6 +412,16 @@ public record MasterTable(
       return decision(Row.GUARDED, Optional.empty(), ahead);
     }
     return decision(Row.DEMOTED, Optional.of(best), detach);
+  }
+
+  /** An interrupted first {@code settle} has recorded its choice, but has not promoted it yet. */
+  private boolean isFirstMaster(ReplicationStatus master) {
+    return record.runId().isEmpty()
+        && master.isDetached()
+        && master.isBlank()
+        && PromotionRule.isCandidate(master)
+        && absent == Absent.NONE
+        && members.stream().allMatch(ReplicationStatus::isBlank);
   }
 
   /** Whether the group must wait rather than start empty. */

@@ -12,6 +12,9 @@ import org.jspecify.annotations.NullMarked;
 /** Describes why a master cannot be used or was replaced, in words that follow its address. */
 @NullMarked
 public final class MasterDownReason {
+  /** The reason with {@code copies}, after which the group may have to wait for an operator. */
+  public static final String MAY_LACK_WRITES = "has restarted and may lack acknowledged writes";
+
   private MasterDownReason() {}
 
   /** Empty if the master is healthy, or steps down in a switchover. */
@@ -52,8 +55,7 @@ public final class MasterDownReason {
     return switch (g.term().decision().row()) {
       case BEHIND, GUARDED -> "has restarted and lacks data that a replica has";
       case UNPROVEN -> "has restarted from a snapshot of unknown age";
-      case LOST_WITH_COPIES ->
-          isUnaccepted(g) ? "has restarted and may lack acknowledged writes" : "";
+      case LOST_WITH_COPIES -> isUnaccepted(g) ? MAY_LACK_WRITES : "";
       default -> "";
     };
   }

@@ -108,8 +108,21 @@ public final class MasterRule {
       s.takeTurn(g, s.now);
     }
     if (!MasterDownReason.ofRestart(g).isEmpty()) {
-      note(g, "A replica will be promoted" + (s.paused ? " when failovers are resumed" : ""));
+      note(g, outlook(g, row));
     }
+  }
+
+  private String outlook(Group g, MasterTable.Row row) {
+    String when = s.paused ? " when failovers are resumed" : "";
+    if (row != MasterTable.Row.LOST_WITH_COPIES) {
+      return "A replica will be promoted" + when;
+    }
+    return "A replica that is known to have these writes is promoted"
+        + when
+        + ". If there is none, as after a restart of all nodes, "
+        + (g.settings.promotesUncertain()
+            ? "the monitors choose the master, because 'whenUncertain' is promote"
+            : "an operator must choose the master with the settle command");
   }
 
   private void note(Group g, String consequence) {

@@ -20,6 +20,7 @@ import io.github.jedisfailover.internal.monitor.core.TestNode;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Absent;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Decision;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Role;
@@ -531,6 +532,29 @@ class MasterTableTest {
     assertPromotes(Row.BEHIND, REPLICA_1, REPLICA_1);
     members(dump, replica(REPLICA_2).keys(0).linked());
     assertOnly(Row.RESTARTED);
+  }
+
+  private static TestNode newNode(NodeAddress address) {
+    return replica(address).replicaOf(CoreAction.Detach.NOBODY).emptied();
+  }
+
+  @Test
+  void row9KeepsTheChoiceOfAFirstSettleIfEveryMemberAnswersAndIsBlank() {
+    record = GroupRecord.NONE;
+    master = newNode(MASTER);
+    members(newNode(REPLICA_1), newNode(REPLICA_2));
+    assertPromotes(Row.DEMOTED, MASTER);
+
+    absent = Absent.UNREACHABLE;
+    assertOnly(Row.UNDECIDED);
+
+    absent = Absent.NONE;
+    members(newNode(REPLICA_1), newNode(REPLICA_2).keys(7).loaded(7).aof(500));
+    assertPromotes(Row.DEMOTED, REPLICA_2);
+
+    master.priority(0);
+    members(newNode(REPLICA_1), newNode(REPLICA_2));
+    assertPromotes(Row.DEMOTED, REPLICA_1);
   }
 
   @Test

@@ -25,10 +25,12 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +85,54 @@ class MasterRuleTest {
 
     g.elect(1);
     assertThat(g.promoted()).containsExactly(REPLICA_1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, A replica will be promoted",
+    "1, 0, an operator must choose the master",
+    "1, 1, the monitors choose the master"
+  })
+  void promisesAPromotionAfterARestartOnlyWithoutCopies(int copies, int promote, String text) {
+    g =
+        TestGroup.running(
+            TestGroup.SETTINGS
+                .with(MasterOption.COPIES, copies)
+                .with(MasterOption.PROMOTE_UNCERTAIN, promote),
+            Departures.ALL);
+    g.restartMaster(EMPTY);
+    assertThat(g.script.all(CoreAction.Note.class))
+        .extracting(CoreAction.Note::text)
+        .filteredOn(note -> note.startsWith("Master " + MASTER + " has restarted"))
+        .singleElement()
+        .asString()
+        .contains(text);
+  }
+
+  /** The interrupted {@code settle} has stored its choice, but no process is accepted yet. */
+  @Test
+  void promotesTheStoredMasterOfANewGroupWhoseNodesAreAllBlank() {
+    PersistentState.Group chosen =
+        new PersistentState.Group(
+            GROUP, MASTER, 0, 0, List.of(REPLICA_1, REPLICA_2), List.of(), Optional.empty());
+    g =
+        new TestGroup(
+            TestGroup.SETTINGS,
+            new PersistentState("me", 0, List.of(chosen)),
+            true,
+            Departures.ALL);
+    g.script.reportMaster.clear();
+    for (NodeAddress node : TestGroup.NODES) {
+      g.script.data.put(node, EMPTY);
+      g.script.strays.put(node, NOBODY);
+      g.script.linkDown.put(node, -1L);
+      g.script.offsets.put(node, 1L);
+    }
+    g.script.priorities.put(REPLICA_2, 1); // Sentinel's order would choose it.
+    g.watch();
+    g.run(5_000);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(MASTER);
   }
 
   @Test
