@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -175,6 +176,16 @@ final class HealthRule {
               + checked.rejection()
               + ".");
     }
+    if (checked.paused()) {
+      degraded.add(
+          "Master %s answers PING, but this client's writes have only timed out for at least %d s. %s"
+              .formatted(
+                  master,
+                  PauseCheck.STALL.toSeconds(),
+                  checked.replication().inFailover()
+                      ? "It waits for a replica in a FAILOVER command. To cancel that, run FAILOVER ABORT on it."
+                      : "Its writes are probably paused. If that is not intended, run CLIENT UNPAUSE on it."));
+    }
     if (checked.writeErrors().contains(ServerError.OOM)) {
       degraded.add(
           "Master "
@@ -276,6 +287,11 @@ final class HealthRule {
               && seen.opinions().voters().stream().anyMatch(Opinions.Voter::answers);
       return "Too few monitors can vote for a failover. Start the missing monitors"
           + (canSettle ? ", or choose the master with jedis-failover settle." : ".");
+    }
+    if (seen.masterTrouble().contains(MasterDownReason.MAY_LACK_WRITES)) {
+      return "The monitors promote a replica that is known to have these writes. If there is none,"
+          + " as after a restart of all nodes, an operator must choose the master with the settle"
+          + " command, unless 'whenUncertain' is promote.";
     }
     return hasObstacles()
         ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."

@@ -41,10 +41,19 @@ final class MasterCheck implements AutoCloseable {
    * @param connected whether a new or an open connection works
    * @param writeErrors the errors with which the master rejects writes
    * @param replication the master's {@code INFO}, which has no fields if it is unknown
+   * @param paused whether {@link PauseCheck} has found that the master holds back writes
    */
   record Result(
-      String rejection, boolean connected, Set<ServerError> writeErrors, NodeInfo replication) {
-    static final Result UNKNOWN = new Result("", true, Set.of(), NodeInfo.NONE);
+      String rejection,
+      boolean connected,
+      Set<ServerError> writeErrors,
+      NodeInfo replication,
+      boolean paused) {
+    static final Result UNKNOWN = new Result("", true, Set.of(), NodeInfo.NONE, false);
+
+    Result withoutPause() {
+      return new Result(rejection, connected, writeErrors, replication, false);
+    }
   }
 
   MasterCheck(JedisClientConfig connections) {
@@ -89,12 +98,14 @@ final class MasterCheck implements AutoCloseable {
         connected = ServerError.of(e) != ServerError.NOAUTH && master.isInUse();
       }
     }
-    return new Result(rejection, connected, WriteCheck.ofRecentCalls(master), NodeInfo.NONE);
+    return new Result(rejection, connected, WriteCheck.ofRecentCalls(master), NodeInfo.NONE, false);
   }
 
   private Result examine(NodePool master, Connection connection, String rejection) {
     NodeInfo info = info(connection);
-    return new Result(rejection, true, writes.run(master, connection, info), info);
+    boolean paused = rejection.isEmpty() && PauseCheck.run(master, talks, connection, info);
+    Set<ServerError> errors = paused ? Set.of() : writes.run(master, connection, info);
+    return new Result(rejection, true, errors, info, paused);
   }
 
   private static NodeInfo info(Connection connection) {

@@ -67,9 +67,11 @@ final class MasterChecks {
   }
 
   private static MasterCheck.Result resultOf(@Nullable Run run, NodePool master) {
-    return run != null && run.generation() == master.generation()
-        ? Objects.requireNonNull(run.result().get())
-        : MasterCheck.Result.UNKNOWN;
+    if (run == null || run.generation() != master.generation()) {
+      return MasterCheck.Result.UNKNOWN;
+    }
+    MasterCheck.Result result = Objects.requireNonNull(run.result().get());
+    return PauseCheck.isDue(master) ? result : result.withoutPause(); // A write may have succeeded.
   }
 
   private void start(Run run, NodePool master) {
@@ -78,7 +80,7 @@ final class MasterChecks {
           "health",
           () -> {
             try {
-              check.run(master).ifPresent(run.result()::set);
+              run.result().set(check.run(master).orElseGet(resultOf(run, master)::withoutPause));
             } finally {
               run.done().countDown();
             }

@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @NullMarked
 final class WriteCheck {
   private static final long RECENT_NANOS = 3_000_000_000L;
-  private static final String KEY = "__jedis_failover__:health";
+  static final String KEY = "__jedis_failover__:health";
 
   /** The generation of the pool whose node has denied the test write, which fills its ACL log. */
   private volatile long deniedAt = -1;
@@ -86,7 +86,7 @@ final class WriteCheck {
         || "err".equals(info.field("aof_last_write_status"));
   }
 
-  private static Optional<ServerError> errorOf(
+  static Optional<ServerError> errorOf(
       Connection connection, Command command, String... arguments) {
     try {
       Connections.reply(connection, command, arguments);

@@ -115,6 +115,31 @@ class HealthRuleTest {
         .contains("Master a:1 is being checked", "may be transient");
   }
 
+  @Test
+  void aRestartedMasterWithCopiesMayNeedAnOperator() {
+    HealthReport report =
+        HealthRule.judge(
+            new HealthRule.Seen(
+                "c",
+                "m",
+                Instant.EPOCH,
+                false,
+                new TopologySnapshot(
+                    new TopologySnapshot.Version(7, 1), List.of(LOST_MASTER, REPLICA)),
+                Map.of(),
+                voters(2, true, true, true),
+                List.of(),
+                Map.of(),
+                false,
+                false,
+                "has restarted and may lack acknowledged writes",
+                "",
+                Duration.ZERO),
+            MasterCheck.Result.UNKNOWN,
+            List.of());
+    assertThat(report.reasons().get(0)).contains("settle").doesNotContain("after downAfter");
+  }
+
   /** Of three voters so many name {@code B}, since this epoch. */
   private static Opinions naming(int others, long epoch) {
     return new Opinions(
@@ -317,7 +342,8 @@ class HealthRuleTest {
                 "",
                 "",
                 Duration.ZERO),
-            new MasterCheck.Result("", true, Set.of(), NodeInfo.parse("role:master\n" + field)),
+            new MasterCheck.Result(
+                "", true, Set.of(), NodeInfo.parse("role:master\n" + field), false),
             List.of());
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
   }

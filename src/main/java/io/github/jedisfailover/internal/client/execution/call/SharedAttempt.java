@@ -309,6 +309,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       throw error;
     }
     lane.pool().evidence().served();
+    lane.pool().evidence().succeeded(arguments());
     if (call.wasAtWriteLimit()) {
       lane.pool().sharing().advice().reachedWriteLimit(lane.pool(), context.clock().nanos());
     }
@@ -383,16 +384,20 @@ final class SharedAttempt<T> implements Exchange<T> {
       session.lend();
       call.whenSettled(session::takeBack);
     }
-    return call.wasInterrupted()
-        ? new CallDeadlineException(new JedisConnectionException(interrupted()))
-        : timedOut();
+    if (call.wasInterrupted()) {
+      return new CallDeadlineException(new JedisConnectionException(interrupted()));
+    }
+    lane.pool().evidence().timedOut(arguments());
+    return timedOut();
   }
 
   private RuntimeException connectionLost() {
     recordAtMaster(null);
     RuntimeException failure = shared.failure();
     Throwable cause = failure.getCause() instanceof IOException system ? system : failure;
-    if (!(cause instanceof SocketTimeoutException)) {
+    if (cause instanceof SocketTimeoutException) {
+      lane.pool().evidence().timedOut(arguments());
+    } else {
       lane.pool().doubtConnectionsAfter(connection());
     }
     JedisConnectionException thrown = new JedisConnectionException(failure.getMessage(), cause);

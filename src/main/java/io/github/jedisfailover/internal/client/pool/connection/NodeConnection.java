@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.jedis.ConnectionFields;
 import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import java.net.SocketTimeoutException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -246,7 +247,8 @@ public final class NodeConnection extends Connection {
 
   /** Who is told of the commands that run here from now on. */
   public void witnessedBy(CommandListener witness) {
-    transcript = witness == CommandListener.NOBODY ? null : new PendingCommands(witness);
+    transcript =
+        witness == CommandListener.NOBODY ? null : new PendingCommands(witness, socket.evidence());
   }
 
   /** Until it is given back, its reads count as visits to the master. */
@@ -378,7 +380,7 @@ public final class NodeConnection extends Connection {
     } catch (RuntimeException | Error e) {
       setBroken(); // the rest of the reply would be taken for the next one
       if (transcript != null) {
-        transcript.broken();
+        transcript.broken(socket.hasTimedOut() || e.getCause() instanceof SocketTimeoutException);
       }
       throw e;
     }

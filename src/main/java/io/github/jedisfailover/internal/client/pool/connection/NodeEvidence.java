@@ -2,6 +2,9 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -44,6 +48,8 @@ public final class NodeEvidence {
   private final AtomicInteger expensiveReads = new AtomicInteger();
   private volatile long unansweredSince;
   private volatile boolean abandoned;
+  private volatile long writesStalledSince; // 0 unless writes have only timed out since then.
+  private volatile long writeStalledAt;
   private final Map<ServerError, Long> writeErrorAt = new ConcurrentHashMap<>();
   private volatile LongConsumer onExpected = now -> {};
 
@@ -166,6 +172,7 @@ public final class NodeEvidence {
 
   private void sawReplica() {
     replicaAt.accumulateAndGet(clock.nanos(), NodeEvidence::later);
+    writeStalled(); // In the last phase of a FAILOVER, calls time out without sending their writes.
   }
 
   /** Records an error reply. A script can imitate {@code READONLY}, which costs one role check. */
@@ -186,6 +193,50 @@ public final class NodeEvidence {
         .filter(seen -> clock.nanos() - seen.getValue() < nanos)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  /** Records that a command has had no reply in time. */
+  public void timedOut(CommandArguments command) {
+    if (isWrite(command)) {
+      writeStalled();
+    }
+  }
+
+  private void writeStalled() {
+    long now = clock.nanos();
+    writeStalledAt = now;
+    if (writesStalledSince == 0) {
+      writesStalledSince = now == 0 ? -1 : now;
+    }
+  }
+
+  /** Records a successful command. Unless writes have timed out, this reads only one field. */
+  public void succeeded(CommandArguments command) {
+    if (writesStalledSince != 0 && isWrite(command)) {
+      endWriteStall();
+    }
+  }
+
+  /** A blocking command can time out without a pause, and can return during one. */
+  private static boolean isWrite(CommandArguments command) {
+    return !command.isBlocking()
+        && !CommandTraits.has(command, Trait.BLOCKING_POP)
+        && (DataWrites.contain(command) || CommandTraits.has(command, Trait.PUBLISHES));
+  }
+
+  public void endWriteStall() {
+    writesStalledSince = 0;
+  }
+
+  /** Returns for how long writes have only timed out, or 0. */
+  public long writesStalledNanos() {
+    long since = writesStalledSince;
+    return since == 0 ? 0 : clock.nanos() - since;
+  }
+
+  /** Returns whether a write has timed out this recently, and none has succeeded since. */
+  public boolean writeStalledWithin(long nanos) {
+    return writesStalledSince != 0 && clock.nanos() - writeStalledAt < nanos;
   }
 
   /** Returns whether the node was seen as a replica, and not as a master since. */

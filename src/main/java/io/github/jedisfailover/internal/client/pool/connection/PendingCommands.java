@@ -27,6 +27,7 @@ final class PendingCommands {
   private static final Object ERROR = new Object();
 
   private final CommandListener listener;
+  private final NodeEvidence evidence;
   private Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
   private boolean inMulti;
@@ -35,8 +36,9 @@ final class PendingCommands {
   private boolean muted;
   private @Nullable List<@Nullable Object> unreported; // Null outside a batch.
 
-  PendingCommands(CommandListener listener) {
+  PendingCommands(CommandListener listener, NodeEvidence evidence) {
     this.listener = listener;
+    this.evidence = evidence;
   }
 
   /** Whether the application holds the connection, so that routing has not chosen the master. */
@@ -145,6 +147,7 @@ final class PendingCommands {
     } else if (reply == ERROR) {
       to.failed(command);
     } else {
+      evidence.succeeded(command);
       to.ended(command, reply);
     }
   }
@@ -153,6 +156,7 @@ final class PendingCommands {
     List<?> replies = reply instanceof List<?> all ? all : List.of();
     for (int i = 0; i < queued.size(); i++) {
       if (i < replies.size()) {
+        evidence.succeeded(queued.get(i));
         listener.ended(queued.get(i), replies.get(i));
       } else {
         listener.failed(queued.get(i));
@@ -167,14 +171,21 @@ final class PendingCommands {
   }
 
   /** Reports all pending commands after the connection broke. They may have run. */
-  void broken() {
+  void broken(boolean timedOut) {
     reportGroup();
     for (CommandArguments command : queued) {
-      listener.failed(command);
+      unanswered(command, timedOut);
     }
     endOfMulti();
     while (!sent.isEmpty()) {
-      listener.failed(sent.poll());
+      unanswered(sent.remove(), timedOut);
     }
+  }
+
+  private void unanswered(CommandArguments command, boolean timedOut) {
+    if (timedOut) {
+      evidence.timedOut(command);
+    }
+    listener.failed(command);
   }
 }

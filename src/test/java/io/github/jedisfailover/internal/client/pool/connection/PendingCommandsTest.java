@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import redis.clients.jedis.Protocol.Command;
 
 class PendingCommandsTest {
   private final List<String> ended = new ArrayList<>();
+  private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
   private final PendingCommands transcript =
       new PendingCommands(
           new CommandListener() {
@@ -22,7 +24,34 @@ class PendingCommandsTest {
             public void messageReceived() {
               ended.add("news");
             }
-          });
+          },
+          evidence);
+
+  private boolean writesStall() {
+    return evidence.writeStalledWithin(Long.MAX_VALUE);
+  }
+
+  @Test
+  void onlyTheTimeoutOfAWriteThatDoesNotBlockBeginsAStall() {
+    sent(Command.SET);
+    transcript.broken(false);
+    sent(Command.GET, Command.BLPOP, Command.WAIT);
+    transcript.broken(true);
+    assertThat(writesStall()).isFalse();
+    sent(Command.GET, Command.SET);
+    transcript.broken(true);
+    assertThat(writesStall()).isTrue();
+  }
+
+  @Test
+  void onlyAnExecutedWriteEndsAStall() {
+    evidence.timedOut(new CommandArguments(Command.SET));
+    sent(Command.GET, Command.BLPOP, Command.MULTI, Command.SET, Command.EXEC);
+    List.of("value", "job", "OK", "QUEUED").forEach(transcript::answered);
+    assertThat(writesStall()).isTrue();
+    transcript.answered(List.of("OK"));
+    assertThat(writesStall()).isFalse();
+  }
 
   private void sent(Command... commands) {
     for (Command command : commands) {
@@ -68,7 +97,8 @@ class PendingCommandsTest {
   @Test
   void aPipelineRetainsLongValuesOnlyForItsFirst64Commands() {
     List<Integer> sizes = new ArrayList<>();
-    PendingCommands keys = new PendingCommands((command, reply) -> sizes.add(command.size()));
+    PendingCommands keys =
+        new PendingCommands((command, reply) -> sizes.add(command.size()), evidence);
     for (int i = 0; i < 65; i++) {
       keys.sent(new CommandArguments(Command.SET).key("key").add("a long value".repeat(30)));
     }
@@ -90,7 +120,7 @@ class PendingCommandsTest {
   void aBrokenConnectionReportsPendingCommandsWithoutReplies() {
     sent(Command.MULTI, Command.SET, Command.EXEC);
     answered("OK", "QUEUED");
-    transcript.broken();
+    transcript.broken(false);
     assertThat(ended).containsExactly("SET=null", "EXEC=null");
   }
 
@@ -114,7 +144,7 @@ class PendingCommandsTest {
     transcript.beginBatch(2, false);
     sent(Command.LPOP, Command.SET);
     answered("job");
-    transcript.broken();
+    transcript.broken(false);
     transcript.endBatch();
     assertThat(ended).containsExactly("LPOP=job", "SET=null");
   }
