@@ -7,7 +7,6 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.monitor.election.context.Author;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
@@ -21,6 +20,7 @@ import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict.
 import io.github.jedisfailover.internal.monitor.election.leader.Candidate;
 import io.github.jedisfailover.internal.monitor.election.leader.Leader;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
+import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;

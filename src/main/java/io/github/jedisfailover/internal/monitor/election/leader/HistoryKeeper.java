@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.election.context.Author;
+import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.HistoryText;
 import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;

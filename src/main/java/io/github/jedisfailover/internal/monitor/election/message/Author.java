@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election.context;
+package io.github.jedisfailover.internal.monitor.election.message;
 
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
