@@ -51,7 +51,7 @@ class RunbookIT {
   /** Server options for which the {@code doctor} command reports no findings. */
   private static final String[] HEALTHY_OPTIONS = {
     "--appendonly", "yes",
-    "--maxmemory", "100mb",
+    "--maxmemory", "512mb",
     "--min-replicas-to-write", "1",
     "--min-replicas-max-lag", "2",
     "--repl-backlog-size", "64mb"

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 final class DataRules {
   private static final long MIB = 1L << 20;
   private static final long BACKLOG_SECONDS = 60;
+  private static final long USUAL_BACKLOG = 64 * MIB;
+  private static final long BACKLOG_SHARE = 8;
   private static final long SMALLEST_BUFFER = 32 * MIB;
   private static final String MIN_REPLICAS = "min-replicas-to-write";
 
@@ -25,6 +27,7 @@ final class DataRules {
             refused(facts),
             writable(facts),
             backlog(facts),
+            largeBacklog(facts),
             buffers(facts))
         .flatMap(s -> s);
   }
@@ -143,7 +146,8 @@ final class DataRules {
   private static Stream<Finding> backlog(Facts facts) {
     long rate = facts.bytesPerSecond().orElse(0);
     long wanted = Math.max(MIB + 1, rate * BACKLOG_SECONDS);
-    long mend = Math.max(64 * MIB, Long.highestOneBit(Math.max(1, wanted - 1)) * 2);
+    long limit = memoryLimit(facts);
+    long mend = Math.max(usualBacklog(limit), Long.highestOneBit(Math.max(1, wanted - 1)) * 2);
     return Finding.ifAny(
         facts.nodes(n -> n.backlog().orElse(wanted) < wanted),
         Rule.BACKLOG_SMALL,
@@ -155,11 +159,42 @@ final class DataRules {
                 : "is at most 1 MiB")
             + ". A replica may need a full resynchronization after a short disconnect or"
             + " a failover.",
-        "Run CONFIG SET repl-backlog-size "
-            + mend
-            + " on all nodes"
-            + ConfigAdvice.PERMANENT
-            + ".");
+        (mend >= limit / 2
+                ? "The backlog counts towards maxmemory, so first raise that by "
+                    + 2 * mend
+                    + " bytes. "
+                : "")
+            + setBacklog(mend));
+  }
+
+  private static Stream<Finding> largeBacklog(Facts facts) {
+    return Finding.ifAny(
+        facts.nodes(n -> n.backlog().orElse(0) >= n.memoryLimit().orElse(Long.MAX_VALUE) / 2),
+        Rule.BACKLOG_LARGE,
+        "repl-backlog-size is at least half of maxmemory, towards which it counts. Once the"
+            + " backlog has filled, the master evicts keys or rejects writes with OOM, even if it"
+            + " has little data.",
+        setBacklog(usualBacklog(memoryLimit(facts))) + " Alternatively, raise maxmemory.");
+  }
+
+  /** Any node can become the master, so the lowest limit applies. */
+  private static long memoryLimit(Facts facts) {
+    return facts.nodes().stream()
+        .flatMapToLong(n -> n.memoryLimit().stream())
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private static long usualBacklog(long memoryLimit) {
+    return Math.min(USUAL_BACKLOG, memoryLimit / BACKLOG_SHARE);
+  }
+
+  private static String setBacklog(long bytes) {
+    return "Run CONFIG SET repl-backlog-size "
+        + bytes
+        + " on all nodes"
+        + ConfigAdvice.PERMANENT
+        + ".";
   }
 
   private static Stream<Finding> buffers(Facts facts) {

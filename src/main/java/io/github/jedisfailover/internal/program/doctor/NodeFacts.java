@@ -143,6 +143,12 @@ public record NodeFacts(
         : Optional.of(setting("maxmemory-policy").orElseGet(() -> info.field("maxmemory_policy")));
   }
 
+  /** Returns {@code maxmemory}, which is empty if it is 0 or unknown. */
+  OptionalLong memoryLimit() {
+    long limit = numberSetting("maxmemory").orElseGet(() -> info.number("maxmemory").orElse(0));
+    return limit > 0 ? OptionalLong.of(limit) : OptionalLong.empty();
+  }
+
   /** Setting or, where settings are hidden, what INFO says. */
   OptionalLong backlog() {
     OptionalLong set = numberSetting("repl-backlog-size");

@@ -58,6 +58,7 @@ public enum Rule {
   MIN_REPLICAS_UNSET(WARNING, false, "`min-replicas-to-write` or `min-replicas-max-lag` is 0."),
   BACKLOG_SMALL(
       WARNING, false, "`repl-backlog-size` is at most 1 MiB, or under a minute of writes."),
+  BACKLOG_LARGE(WARNING, false, "`repl-backlog-size` is at least half of `maxmemory`."),
   OUTPUT_BUFFER_SMALL(WARNING, false, "`client-output-buffer-limit replica` is too small."),
   REPLICA_OF_OTHER(WARNING, false, "A replica replicates from a node other than the master."),
   REPLICA_LAGGING(WARNING, false, "A replica is more than 10 s or the whole backlog behind."),
@@ -120,9 +121,9 @@ public enum Rule {
     return acute;
   }
 
-  /** Whether {@code --fail-on} applies to it. Scripts that fail on notes predate the exceptions. */
+  /** Whether {@code --fail-on} applies to it. Existing scripts predate the exceptions. */
   public boolean affectsExitStatus() {
-    return this != REPLICATION_USER_SHARED && this != FINAL_SNAPSHOT;
+    return this != REPLICATION_USER_SHARED && this != FINAL_SNAPSHOT && this != BACKLOG_LARGE;
   }
 
   public String summary() {

@@ -72,7 +72,8 @@ class DoctorIT {
       spoil(group, monitors, Rule.NO_CANDIDATE, "replica-priority", "0", "100");
       spoil(group, monitors, Rule.MAX_LAG_LONG, "min-replicas-max-lag", "10", "2");
       spoil(group, monitors, Rule.SYNC_DELAYED, "repl-diskless-sync", "yes", "no");
-      spoil(group, monitors, Rule.MAXMEMORY_UNSET, "maxmemory", "0", "100mb");
+      spoil(group, monitors, Rule.MAXMEMORY_UNSET, "maxmemory", "0", "512mb");
+      spoil(group, monitors, Rule.BACKLOG_LARGE, "maxmemory", "128mb", "512mb");
       spoil(
           group,
           monitors,
@@ -90,9 +91,9 @@ class DoctorIT {
             here + " -10.255.255.1",
             here);
       }
-      one.command("CONFIG", "SET", "maxmemory", "50mb");
+      one.command("CONFIG", "SET", "maxmemory", "256mb");
       assertThat(rules(monitors.first())).containsExactly(Rule.SETTINGS_DIFFER);
-      one.command("CONFIG", "SET", "maxmemory", "100mb");
+      one.command("CONFIG", "SET", "maxmemory", "512mb");
 
       spoilMonitors(monitors);
       assertThat(findings(monitors.first())).as("all is well again").isEmpty();
@@ -292,7 +293,7 @@ class DoctorIT {
             "appendonly",
             "yes",
             "maxmemory",
-            "100mb",
+            "512mb",
             "min-replicas-to-write",
             "1",
             "min-replicas-max-lag",

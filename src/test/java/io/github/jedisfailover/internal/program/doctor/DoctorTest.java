@@ -32,10 +32,10 @@ class DoctorTest {
   }
 
   @Test
-  void onlyTheLaterNotesNeverAffectTheExitStatus() {
+  void onlyTheLaterFindingsNeverAffectTheExitStatus() {
     assertThat(Rule.values())
         .filteredOn(rule -> !rule.affectsExitStatus())
-        .containsExactly(Rule.REPLICATION_USER_SHARED, Rule.FINAL_SNAPSHOT);
+        .containsExactly(Rule.BACKLOG_LARGE, Rule.REPLICATION_USER_SHARED, Rule.FINAL_SNAPSHOT);
   }
 
   @ParameterizedTest
@@ -68,6 +68,22 @@ class DoctorTest {
 
     deployment.server(ONE).info.put("master_link_status", "down");
     assertThat(advice(deployment.facts(), Rule.REPLICA_OF_OTHER)).contains("with the address at");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 1048576, BACKLOG_SMALL, Run CONFIG SET repl-backlog-size 67108864",
+    "67108864, 1048576, BACKLOG_SMALL, Run CONFIG SET repl-backlog-size 8388608",
+    "4194304, 1048576, BACKLOG_SMALL, The backlog counts towards maxmemory",
+    "67108864, 67108864, BACKLOG_LARGE, Run CONFIG SET repl-backlog-size 8388608"
+  })
+  void theRecommendedBacklogFitsTheMemory(String memory, String backlog, Rule rule, String advice) {
+    Deployment deployment = Deployment.good();
+    all(
+        deployment,
+        s -> s.config.putAll(Map.of("maxmemory", memory, "repl-backlog-size", backlog)));
+
+    assertThat(advice(deployment.facts(), rule)).startsWith(advice);
   }
 
   private static String advice(Facts facts, Rule rule) {
@@ -123,6 +139,8 @@ class DoctorTest {
         spoil(d -> all(d, s -> s.config.put("replica-read-only", "no")), Rule.REPLICA_WRITABLE),
         spoil(d -> all(d, s -> s.config.put("repl-backlog-size", "1048576")), Rule.BACKLOG_SMALL),
         spoil(d -> d.rate = OptionalLong.of(10_000_000), Rule.BACKLOG_SMALL),
+        spoil(d -> all(d, s -> s.config.put("maxmemory", "134217728")), Rule.BACKLOG_LARGE),
+        spoil(d -> all(d, s -> s.config.put("maxmemory", "134217730"))),
         spoil(d -> buffers(d, "replica 0 1048576 60"), Rule.OUTPUT_BUFFER_SMALL),
         spoil(d -> buffers(d, "slave 60000000 0 0")),
         spoil(
