@@ -8,6 +8,8 @@ etc='/etc/jedis-failover/shop'
 data='/var/lib/redis-shop'
 lib='/usr/local/lib/jedis-failover/shop'
 admin="/usr/local/sbin/jedis-failover-$instance"
+server_unit="$server-$instance.service"
+monitor_unit="jedis-failover-$instance.service"
 here=$(dirname -- "$0")
 umask 022
 
@@ -39,7 +41,7 @@ each_file() {
   for file in ca.crt tls.crt tls.key; do
     "$1" "$here/tls/$file" "$etc/tls/$file" 640 "$server"
   done
-  for file in "$server-$instance.service" "jedis-failover-$instance.service"; do
+  for file in "$server_unit" "$monitor_unit"; do
     "$1" "$here/$file" "/etc/systemd/system/$file" 644 root
   done
   "$1" "$here/operator.password" "$etc/operator.password" 600 root
@@ -97,6 +99,83 @@ node_responds() {
   REDISCLI_AUTH=$(cat -- "$here/operator.password") timeout 10 "$server-cli" "$@" CLIENT INFO 2>/dev/null | grep -q ' user=operator '
 }
 
+unit_text() {
+  cat -- "$here/$1" "/etc/systemd/system/$1.d"/*.conf 2>/dev/null || :
+}
+
+# Runs the program $2 from the PATH of the unit $1. If the unit was changed to find it elsewhere, this script's PATH applies.
+run_as_in_unit() {
+  path=$(systemctl show-environment 2>/dev/null | sed -n 's/^PATH=//p')
+  ! unit_text "$1" | grep -Eq "PATH=|^(EnvironmentFile|ExecSearchPath)=|/$2( |\$)" || path=$PATH
+  shift
+  env PATH="${path:-/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin}" "$@" >/dev/null
+}
+
+# Tests whether the process $1 belongs to one of the following units. If either process is unknown, an active unit counts.
+belongs() {
+  pid=$1
+  shift
+  for unit; do
+    main=$(systemctl show --property=MainPID --value "$unit" 2>/dev/null) || :
+    case $pid:$main in
+      :* | *:) ! systemctl is-active --quiet "$unit" || return 0 ;;
+      *) [ "$pid" != "$main" ] && ! grep -qs "/$unit\$" "/proc/$pid/cgroup" || return 0 ;;
+    esac
+  done
+  return 1
+}
+
+# Tests whether a socket at the address $1 keeps another from using $2. For ss, * means both IPv4 and IPv6.
+overlaps() {
+  case "$1 $2" in
+    '* '* | "$2 $2" | '0.0.0.0 '*.* | *.*' 0.0.0.0' | ':: '*:* | *:*' ::') ;;
+    *) return 1 ;;
+  esac
+}
+
+# Fails unless this host has the address $2 of the option $1, and only the following units listen there on port $3.
+check_socket() {
+  option=$1 address=${2#-} optional=${2%%[!-]*} port=$3
+  shift 3
+  case $address in '*') address=0.0.0.0 ;; '::*') address=:: ;; esac
+  case $address in *:*) family=6 ;; *) family=4 ;; esac
+  case $optional$address in
+    -* | 0.0.0.0 | :: | *[!0-9a-f:.]*) ;;
+    *)
+      if command -v ip >/dev/null && ! ip route get "$address" 2>/dev/null | grep -q '^local ' &&
+        ! grep -qsx 1 "/proc/sys/net/ipv$family/ip_nonlocal_bind"; then
+        fail "This host does not have the address $address. Nothing was changed.
+Use this host's own directory, or run init with one address for each node in $option. Behind NAT, use 0.0.0.0."
+      fi
+      ;;
+  esac
+  ss -Hltnp "sport = :$port" 2>/dev/null | while read -r _ _ _ socket _ users; do
+    holder=$(printf '%s\n' "$users" | sed -n 's/.*pid=\([0-9]*\).*/\1/p')
+    bound=$(printf '%s\n' "${socket%:*}" | sed 's/%.*//; s/[][]//g; s/^::ffff://')
+    if overlaps "$bound" "$address" && ! belongs "$holder" "$@"; then
+      fail "Another process listens on $socket${users:+ ($users)}. Stop it, or run init with another port or $option. Nothing was changed."
+    fi
+  done
+}
+
+# Tests whether the configuration file $1 or a file that it includes loads a module. $2 counts the levels.
+loads_modules() {
+  ! grep -Eqis '^\s*loadmodule\s' -- "$1" || return 0
+  [ "$2" -lt 5 ] || return 1
+  for file in $(awk 'tolower($1) == "include" { gsub(/["\047\r]/, ""); print $2 }' "$1" 2>/dev/null); do
+    ! (loads_modules "$file" $(($2 + 1))) || return 0
+  done
+  return 1
+}
+
+# A minimal Debian has bash, but neither curl nor wget.
+monitor_responds() {
+  case $http_host in 0.0.0.0) set -- 127.0.0.1 ;; ::) set -- ::1 ;; *) set -- "$http_host" ;; esac
+  # shellcheck disable=SC2016
+  timeout 10 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf "GET /livez HTTP/1.0\r\n\r\n" >&3 && head -n 1 <&3' "$1" "$http_port" 2>/dev/null |
+    grep -q '^HTTP/1.. 200'
+}
+
 [ "$(id -u)" = 0 ] || fail "This script needs root. $usage"
 for program in systemctl "$server-server" "$server-cli" ${monitor:+java}; do
   command -v "$program" >/dev/null || fail "$program is not installed."
@@ -120,12 +199,32 @@ if [ ! -e "$etc/node.conf" ]; then
     fi
   done
 fi
-if [ -n "$monitor" ]; then
-  java -jar "$here/jedis-failover-cli.jar" --version >/dev/null || fail 'The monitor does not start. It needs Java 17 or later.'
-fi
+run_as_in_unit "$server_unit" "$server-server" --version ||
+  fail "$server-server is not on systemd's PATH. Link it into /usr/local/bin. Nothing was changed."
 
 # The package's own server occupies port 6379.
 replaces_package=true
+set -- "$server_unit"
+! $replaces_package || set -- "$@" "$server-server.service"
+set -f
+for word in $(awk '$1 == "bind" { $1 = ""; gsub(/["\r]/, ""); last = $0 } END { print last }' "$here/node.conf"); do
+  check_socket --bind "$word" 6379 "$@"
+done
+set +f
+
+http=''
+if [ -n "$monitor" ]; then
+  run_as_in_unit "$monitor_unit" java -jar "$here/jedis-failover-cli.jar" --version ||
+    fail "The monitor does not start. It needs Java 17 or later on systemd's PATH, for example as a link in /usr/local/bin. Nothing was changed."
+  http=$(unit_text "$monitor_unit" | grep '^ExecStart=' | sed -n '$s/.* --http[ =]\([^ ]*:[0-9][0-9]*\).*/\1/p' | tr -d '[]"')
+  http_host=${http%:*} http_port=${http##*:}
+  [ -z "$http" ] || check_socket --http-bind "$http_host" "$http_port" "$monitor_unit"
+fi
+
+if loads_modules "/etc/$server/$server.conf" 0 && ! loads_modules "$here/redis.conf" 0 && ! loads_modules "$here/node.conf" 0; then
+  echo "install.sh: Warning: /etc/$server/$server.conf loads modules, but this node does not." \
+    'If you need them, copy the loadmodule lines into the redis.conf of every node.' >&2
+fi
 if $replaces_package && [ -z "$decided" ] && [ ! -e "$data/state.conf" ] && ! package_is_empty; then
   fail "This node replaces $server-server.service, which may have data. Nothing was changed.
 To keep the data, stop its clients, run SAVE, stop the service, and add: --import /var/lib/$server/dump.rdb
@@ -137,7 +236,7 @@ if [ -n "$snapshot" ]; then
   fi
   [ ! -e "$data/appendonlydir" ] || fail "$data already has an append-only file, so the snapshot cannot be imported."
   check "$snapshot" "$data/dump.rdb"
-  "$server-check-rdb" "$snapshot" >/dev/null || fail "This server cannot read the snapshot $snapshot."
+  sh "$here/check-import.sh" "$snapshot"
 fi
 
 each_file copy
@@ -152,7 +251,7 @@ if $replaces_package; then
   systemctl mask "$server-server.service"
 fi
 systemctl daemon-reload
-systemctl enable --now "$server-$instance.service" ${monitor:+"jedis-failover-$instance.service"}
+systemctl enable --now "$server_unit" ${monitor:+"$monitor_unit"}
 
 # A reply at the node's name also shows that this is the right host.
 set --
@@ -162,6 +261,11 @@ while :; do
   reply=$(timeout 10 "$admin" redis-cli "$@" PING 2>&1) || :
   case $reply in PONG | LOADING* | MASTERDOWN*) break ;; esac
   [ "$(date +%s)" -lt "$deadline" ] || fail "The server does not respond ($reply). See: journalctl -u $server-$instance"
+  sleep 1
+done
+deadline=$(($(date +%s) + 60))
+until [ -z "$http" ] || monitor_responds; do
+  [ "$(date +%s)" -lt "$deadline" ] || fail "The server runs, but the monitor does not respond. See: journalctl -u jedis-failover-$instance"
   sleep 1
 done
 echo 'redis-0:6379 is running.'

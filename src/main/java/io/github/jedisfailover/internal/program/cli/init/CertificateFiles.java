@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.init;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.tls.Certificates;
 import io.github.jedisfailover.internal.base.tls.PrivateKeys;
 import io.github.jedisfailover.internal.base.tls.TlsException;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.NullMarked;
@@ -47,15 +49,43 @@ final class CertificateFiles {
     CertificateFiles source = new CertificateFiles(directory);
     Map<String, String> files = new TreeMap<>();
     for (NodeAddress node : plan.nodes()) {
+      checkSyntax(node.host());
       files.putAll(source.select(node.host(), true, plan.directory(node) + "/tls/"));
     }
     files.putAll(source.select("app", false, GroupPlan.APPLICATION + "/tls/"));
     return files;
   }
 
+  /** Java's host name check rejects some names that resolve, whatever the certificate has. */
+  private static void checkSyntax(String host) {
+    try {
+      if (!Hosts.isAddress(host)) {
+        new SNIHostName(withoutFinalDot(host));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "--tls needs host names with only letters, digits, '-' and '.', was '" + host + "'", e);
+    }
+  }
+
+  private static String withoutFinalDot(String host) {
+    return host.replaceFirst("\\.$", "");
+  }
+
+  /** Returns the base names of the files that have the host in any spelling. */
+  private Stream<String> spellings(String host) {
+    return Stream.ofNullable(directory.toFile().list())
+        .flatMap(Stream::of)
+        .filter(file -> file.matches("[\\w:.-]+\\.crt"))
+        .map(file -> file.substring(0, file.lastIndexOf('.')))
+        .filter(base -> withoutFinalDot(Hosts.canonical(base)).equals(withoutFinalDot(host)))
+        .sorted();
+  }
+
   private Map<String, String> select(String owner, boolean server, String target) {
     String base =
-        Stream.of(owner, "tls")
+        Stream.of(Stream.of(owner), spellings(owner), Stream.of("tls"))
+            .flatMap(names -> names)
             .filter(name -> exists(name + ".crt") || exists(name + ".key"))
             .findFirst()
             .orElseThrow(
@@ -69,6 +99,7 @@ final class CertificateFiles {
       throw invalid(CA, "it contains a private key, which must not be copied to the hosts");
     }
     X509Certificate leaf = verified(certificate, server);
+    checkChain(certificate);
     if (server) {
       checkName(certificate, leaf, owner);
     }
@@ -103,10 +134,22 @@ final class CertificateFiles {
     }
   }
 
+  private void checkChain(String file) {
+    // OpenSSL also ends a chain at a certificate with explicit trust settings.
+    if (!read(CA).contains("BEGIN TRUSTED CERTIFICATE")) {
+      Optional<String> problem =
+          new ChainRule(certificates(file), certificates(CA), MonotonicClock.SYSTEM.wallNow())
+              .problem();
+      if (problem.isPresent()) {
+        throw invalid(file, problem.get());
+      }
+    }
+  }
+
   private void checkName(String file, X509Certificate leaf, String host) {
     try {
       List<String> names = names(leaf, Hosts.isAddress(host) ? IP_ADDRESS : DNS_NAME);
-      String wanted = host.replaceFirst("\\.$", "");
+      String wanted = withoutFinalDot(host);
       if (!names.contains(wanted) && !names.contains(wanted.replaceFirst("^[^.]+\\.", "*."))) {
         throw invalid(
             file,
@@ -125,7 +168,7 @@ final class CertificateFiles {
         Stream.ofNullable(leaf.getSubjectAlternativeNames())
             .flatMap(Collection::stream)
             .filter(entry -> entry.get(0).equals(type))
-            .map(entry -> new NodeAddress(entry.get(1).toString(), 1).host())
+            .map(entry -> Hosts.canonical(entry.get(1).toString()))
             .toList();
     Matcher common =
         Pattern.compile("(?:^|,)CN=([^,]+)").matcher(leaf.getSubjectX500Principal().getName());

@@ -37,7 +37,7 @@ final class GroupFiles {
       values.putAll(plan.values(node));
       String directory = plan.directory(node) + "/";
       files.putAll(render(directory, values, "redis.conf", "node.conf", "users.acl", START));
-      files.putAll(render(directory, values, "monitor.yml", DNS));
+      files.putAll(render(directory, values, "monitor.yml", DNS, "check-import.sh"));
       files.putAll(render(directory, values, "install.sh", "admin.sh", "operator.password"));
       String unit = "-" + plan.instance(node) + ".service";
       files.put(directory + plan.server() + unit, Template.render("server.service", values));

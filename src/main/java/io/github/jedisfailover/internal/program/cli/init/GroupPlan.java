@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.NullMarked;
  * configuration file, except the brackets of an IPv6 address, which the templates quote.
  *
  * @param server {@code redis} or {@code valkey}
- * @param bind empty to derive the addresses from each node's host
  */
 @NullMarked
 record GroupPlan(
@@ -23,8 +23,7 @@ record GroupPlan(
     List<NodeAddress> nodes,
     String server,
     String maxmemory,
-    List<String> bind,
-    String httpBind,
+    BindAddresses bind,
     boolean tls) {
   static final String APPLICATION = "application";
 
@@ -34,6 +33,13 @@ record GroupPlan(
   private static final int FIRST_PORT = 1024;
   private static final int LAST_PORT = 65_535;
   private static final int HTTP_OFFSET = 3000;
+  private static final long KIB = 1024;
+  private static final long MIB = KIB * KIB;
+  private static final long MAX_BACKLOG = 64 * MIB;
+  private static final int BACKLOG_SHARE = 8;
+  private static final Map<String, Long> UNITS =
+      Map.of(
+          "k", 1000L, "kb", KIB, "m", 1_000_000L, "mb", MIB, "g", 1_000_000_000L, "gb", KIB * MIB);
 
   GroupPlan {
     require(
@@ -52,7 +58,7 @@ record GroupPlan(
           "--nodes must have host names or IP addresses",
           host);
       require(
-          !host.matches("[0.:]+"), "--nodes must have addresses that clients can connect to", host);
+          !Hosts.isWildcard(host), "--nodes must have addresses that clients can connect to", host);
       require(
           node.port() >= FIRST_PORT,
           "--nodes must have ports from 1024, because the servers do not run as root",
@@ -63,13 +69,9 @@ record GroupPlan(
         maxmemory.matches("(?i)0|[1-9]\\d{6,14}b?|[1-9]\\d{3,11}kb?|[1-9]\\d{0,8}[mg]b?"),
         "--maxmemory must be 0 or a whole size from 1mb, such as 512mb or 4gb",
         maxmemory);
-    bind.forEach(
-        address -> require(Hosts.isAddress(address), "--bind must have IP addresses", address));
-    require(
-        Hosts.isAddress(httpBind), "--http-bind must be an IP address without a port", httpBind);
   }
 
-  private static void require(boolean condition, String rule, Object value) {
+  static void require(boolean condition, String rule, Object value) {
     if (!condition) {
       throw new IllegalArgumentException(rule + ", was '" + value + "'");
     }
@@ -97,12 +99,13 @@ record GroupPlan(
     values.put("hosts", nodes.stream().map(NodeAddress::host).collect(Collectors.joining(" ")));
     values.put("server", server);
     values.put("maxmemory", maxmemory);
+    values.put("backlog", backlog());
     values.put(APPLICATION, ETC + name + "-application");
     values.put("node", node.toString());
     values.put("host", node.host());
     values.put("port", String.valueOf(node.port()));
-    values.put("bind", bind.isEmpty() ? defaultBind(node.host()) : String.join(" ", bind));
-    values.put("http", new NodeAddress(httpBind, httpPort(node)).toString());
+    values.put("bind", bind.server(node));
+    values.put("http", new NodeAddress(bind.monitor(node), httpPort(node)).toString());
     values.put("instance", instance(node));
     values.put("etc", ETC + instance(node));
     values.put("data", "/var/lib/" + server + "-" + instance(node));
@@ -111,12 +114,12 @@ record GroupPlan(
     return values;
   }
 
-  /** A name is not bound, because Debian resolves a host's own name to 127.0.1.1. */
-  private static String defaultBind(String host) {
-    if ("localhost".equals(host)) {
-      return "127.0.0.1 -::1";
-    }
-    return Hosts.isAddress(host) ? host : "* -::*";
+  /** Redis counts the backlog towards {@code maxmemory}, so it gets at most an eighth. */
+  private String backlog() {
+    String unit = maxmemory.replaceAll("\\d", "").toLowerCase(Locale.ROOT);
+    long bytes = Long.parseLong(maxmemory.replaceAll("\\D", "")) * UNITS.getOrDefault(unit, 1L);
+    long size = bytes == 0 ? MAX_BACKLOG : Math.min(MAX_BACKLOG, bytes / BACKLOG_SHARE);
+    return size % MIB == 0 ? size / MIB + "mb" : size / KIB + "kb";
   }
 
   /** Avoids the ports of the group's servers and other monitors, which may be on the same host. */

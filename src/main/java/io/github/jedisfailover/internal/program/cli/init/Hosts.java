@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.init;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,19 @@ final class Hosts {
     return host.length() <= MAX_NAME
         && host.matches(LABEL + "(\\." + LABEL + ")*\\.?")
         && !host.matches("[\\d.]+");
+  }
+
+  /** Returns the host as in a {@link NodeAddress}: in lower case, and IPv6 in its short form. */
+  static String canonical(String host) {
+    return new NodeAddress(host, 1).host();
+  }
+
+  static boolean isWildcard(String host) {
+    return host.matches("[0.:]+");
+  }
+
+  static boolean isLoopback(String host) {
+    return host.matches("localhost|::1|127\\.[\\d.]+");
   }
 
   static boolean isAddress(String host) {

@@ -81,14 +81,14 @@ public final class InitCommand implements Callable<Integer> {
       names = "--bind",
       paramLabel = "ADDRESS,...",
       description =
-          "Where the servers listen (default: a node's IP address, or all interfaces if it has a host name).")
+          "Where all servers listen, or one address for each node (default: a node's IP address, or all interfaces if it has a host name).")
   private @Nullable String bind;
 
   @Option(
       names = "--http-bind",
-      paramLabel = "ADDRESS",
+      paramLabel = "ADDRESS,...",
       description =
-          "Where the monitors serve metrics, on their node's port plus 3000 (default: 127.0.0.1).")
+          "Where all monitors serve metrics, or one address for each node. The port is the node's plus 3000 (default: 127.0.0.1).")
   private @Nullable String httpBind;
 
   @Option(
@@ -123,18 +123,22 @@ public final class InitCommand implements Callable<Integer> {
       throw new IllegalArgumentException(
           "init needs --name and --nodes, or --existing for a running group.");
     }
+    List<NodeAddress> members =
+        nodes.stream().flatMap(InitCommand::items).map(InitCommand::node).toList();
     return new GroupPlan(
         name,
-        nodes.stream().flatMap(InitCommand::items).map(InitCommand::node).toList(),
+        members,
         server,
         Objects.requireNonNullElse(maxmemory, "512mb"),
-        bind == null ? List.of() : items(bind).toList(),
-        Objects.requireNonNullElse(httpBind, "127.0.0.1"),
+        new BindAddresses(
+            members,
+            items(Objects.requireNonNullElse(bind, "")).toList(),
+            items(Objects.requireNonNullElse(httpBind, "127.0.0.1")).toList()),
         tls != null);
   }
 
   private static Stream<String> items(String list) {
-    return Stream.of(list.split(",")).map(String::strip);
+    return Stream.of(list.split(",")).map(String::strip).filter(item -> !item.isEmpty());
   }
 
   private static NodeAddress node(String text) {

@@ -23,6 +23,9 @@ final class NextSteps {
             .map(node -> install(plan, node, output))
             .collect(Collectors.joining("\n"))
             .stripTrailing());
+    if (plan.bind().sharesAnAddress()) {
+      values.put("sharedAddress", "");
+    }
     if (!hasJar) {
       values.put("noJar", "");
     }

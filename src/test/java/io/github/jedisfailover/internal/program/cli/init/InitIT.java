@@ -238,7 +238,9 @@ class InitIT {
           .prints("eady to accept connections");
       shell.stub(
           "redis-cli",
-          "while [[ $1 = -* ]]; do shift 2; done; PATH=${PATH#*:} exec redis-cli -s socket \"$@\" 2>/dev/null");
+          "while [[ $1 = -? || $1 = --user ]]; do shift 2; done; PATH=${PATH#*:} exec redis-cli -s socket \"$@\" 2>/dev/null");
+      shell.stub("ss", "[ ! -e active ] || echo LISTEN 0 511 127.0.0.1:6379 any");
+      shell.run("sed -i 's/ --http .*//' shop/a/*.service");
       String install = "sh shop/a/install.sh --no-monitor";
       String importing = install + " --import var/lib/redis/dump.rdb";
 

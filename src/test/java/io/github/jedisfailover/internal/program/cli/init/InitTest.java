@@ -50,7 +50,8 @@ class InitTest {
   void theSampleIsTheOutputOfTheTemplates() throws IOException {
     List<NodeAddress> nodes =
         Stream.of("redis-0", "redis-1", "redis-2").map(Addresses::node).toList();
-    GroupPlan plan = new GroupPlan("shop", nodes, "redis", "512mb", List.of(), "127.0.0.1", true);
+    BindAddresses bind = new BindAddresses(nodes, List.of(), List.of("127.0.0.1"));
+    GroupPlan plan = new GroupPlan("shop", nodes, "redis", "512mb", bind, true);
     Map<Path, String> expected = new TreeMap<>();
     GroupFiles.of(plan, user -> user + "-secret").entrySet().stream()
         .filter(file -> file.getKey().matches("(redis-0|application)/.*"))
@@ -146,6 +147,9 @@ class InitTest {
           --name=a -n=a,b,c --maxmemory=512   | --maxmemory must
           --name=a -n=a,b,c --bind=eth0       | --bind must
           --name=a -n=a,b,c --http-bind=a:1   | --http-bind must
+          --name=a -n=a,b,c --bind=10.0.0.1,10.0.0.2 | one address for each node
+          --name=a -n=a,b,c --http-bind=::1,::2      | one for each node
+          --name=a -n=a_0,b,c --tls=src       | only letters, digits
           --name=a -n=a,b,c --server=other    | redis or valkey
           --name=a -n=a,b,c --tls=missing     | must be a directory
           --name=a -n=a,b,c --users=missing   | no such file
@@ -167,6 +171,47 @@ class InitTest {
     assertThat(read("it's/a+9379/node.conf"))
         .contains("port 9379\n", "/var/lib/valkey-shop-9379\n");
     assertThat(read("it's/a/jedis-failover-shop.service")).contains("--http 127.0.0.1:9380\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a,b,c                | 10.0.0.1,10.0.0.2,10.0.0.3     | b      | 10.0.0.2                   | false
+          a,,b,c, ,            | ::1,10.0.0.1,10.0.0.2,10.0.0.3 | c      | ::1 10.0.0.3               | false
+          a,a:7000,c           | 10.0.0.1,10.0.0.1,10.0.0.3     | a+7000 | 10.0.0.1                   | false
+          a,b,c                | 127.0.0.1,127.0.0.2,0:0::0     | b      | 127.0.0.1 127.0.0.2 ::     | false
+          a,a:7000,a:7001      | 10.0.0.1,10.0.0.2,10.0.0.3     | a      | 10.0.0.1 10.0.0.2 10.0.0.3 | false
+          a,b:7000,c:7001      | 10.0.0.1,10.0.0.2              | a      | 10.0.0.1 10.0.0.2          | true
+          a,b,c                | 10.0.2.15                      | b      | 10.0.2.15                  | true
+          """)
+  void eachServerBindsItsAddresses(
+      String nodes, String bind, String node, String expected, boolean warns) throws IOException {
+    String steps = init("out", NAME, "--nodes=" + nodes, "--bind=" + bind).ends(0).out();
+    assertThat(read("out/" + node + "/node.conf")).contains("\nbind " + expected + "\n");
+    assertThat(steps.contains("the same address")).isEqualTo(warns);
+  }
+
+  @Test
+  void eachMonitorBindsItsAddress() throws IOException {
+    init("out", NAME, NODES, "--http-bind=10.0.0.1,fd00::2,10.0.0.3").ends(0);
+    assertThat(read("out/redis-1/jedis-failover-shop.service")).contains("--http [fd00::2]:9379\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 64mb",
+    "64MB, 8mb",
+    "100mb, 12800kb",
+    "100m, 12207kb",
+    "8388608, 1mb",
+    "65536kb, 8mb",
+    "999999999gb, 64mb"
+  })
+  void theBacklogIsAnEighthOfTheMemory(String maxmemory, String backlog) throws IOException {
+    init("out", NAME, NODES, "--maxmemory=" + maxmemory).ends(0);
+    assertThat(read("out/redis-0/redis.conf")).contains("repl-backlog-size " + backlog + "\n");
   }
 
   @Test

@@ -31,7 +31,17 @@ final class StagedNode {
   static String init(Shell shell, Path root, String options) throws IOException {
     shell.stub("java", "PATH=${PATH#*:} exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \"$@\"");
     shell.stub("id", "echo 0");
-    shell.stub("systemctl", "echo systemctl \"$@\"; [ $1 != is-active ] || [ -e active ]");
+    shell.stub(
+        "systemctl",
+        """
+        case $1 in
+          is-active) [ -e active ] ;;
+          show) cat main-pid ;;
+          show-environment) echo "PATH=$(cat unit-path || echo "$PATH")" ;;
+          *) echo systemctl "$@" ;;
+        esac
+        """);
+    shell.stub("setpriv", "shift 5; PATH=${PATH#*:} exec setpriv \"$@\"");
     shell.stub(
         "install",
         """
