@@ -36,6 +36,10 @@ public final class Routes {
   private final Map<NodeAddress, NodeReport> seen = new TreeMap<>();
   private final Map<NodeAddress, NodeChannel> probes = new TreeMap<>();
   private final Map<NodeAddress, Long> probedAt = new TreeMap<>();
+
+  /** The run ID that the last probe of each route has found. */
+  private final Map<NodeAddress, String> probed = new TreeMap<>();
+
   private Lookup lookup;
   private NodeMap map;
   private @Nullable ElectionRecord record;
@@ -85,6 +89,7 @@ public final class Routes {
       Set<NodeAddress> wanted = next.nodes();
       wanted.addAll(lookup.seeds().seeds());
       probedAt.keySet().retainAll(wanted);
+      probed.keySet().retainAll(wanted);
       for (NodeReport node : List.copyOf(seen.values())) {
         boolean superseded =
             before != null
@@ -155,6 +160,7 @@ public final class Routes {
     NodeChannel channel = context.connect(route, route, loss -> probes.remove(route));
     probes.put(route, channel);
     probedAt.put(route, context.now());
+    probed.remove(route);
     probe.identify(channel, report -> endProbe(channel, report));
   }
 
@@ -163,6 +169,14 @@ public final class Routes {
     channel.close();
     forget(channel.route());
     report.ifPresent(this::saw);
+    report.ifPresent(node -> probed.put(channel.route(), node.runId()));
+  }
+
+  /** A probe says nothing about a process that was connected after the probe had begun. */
+  public void discardProbe(NodeAddress route) {
+    Optional.ofNullable(probes.remove(route)).ifPresent(NodeChannel::close);
+    probedAt.remove(route);
+    probed.remove(route);
   }
 
   /** Whether the record names the processes at most of the configured routes. */
@@ -186,6 +200,6 @@ public final class Routes {
 
   public boolean leadsTo(NodeAddress route, String runId) {
     NodeReport node = seen.get(route);
-    return node != null && node.runId().equals(runId);
+    return runId.equals(probed.get(route)) || node != null && node.runId().equals(runId);
   }
 }

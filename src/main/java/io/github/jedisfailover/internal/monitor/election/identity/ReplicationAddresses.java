@@ -250,11 +250,15 @@ public final class ReplicationAddresses {
         && !isLocalhost(server.local);
   }
 
-  /** Whether this client's route to the node is an address that the servers use for it. */
-  public boolean isUsedByServers(NodeAddress node, NodeAddress route) {
+  /**
+   * Whether the servers use this client's route for the node too. An announced name is resolved on
+   * this host, so a loopback route does not show that.
+   */
+  public boolean mayReplace(NodeAddress node, NodeAddress route) {
     Server server = servers.get(node);
     Lookup names = lookup.get();
     return server != null
+        && (names.isLoopback(node) || !names.isLoopback(route))
         && server.reported().map(names::resolve).anyMatch(names.resolve(route)::equals);
   }
 

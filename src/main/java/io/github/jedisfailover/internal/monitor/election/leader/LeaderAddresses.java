@@ -70,6 +70,9 @@ final class LeaderAddresses {
     NodeAddress node = seizure.channel.node();
     addresses.connected(seizure.report(), seizure.carrier().channel.route());
 
+    if (context.routes().map().routes().containsKey(node)) {
+      context.routes().discardProbe(node);
+    }
     nodes.remove(node);
     names.forget(node);
     if (!seizure.isAlias()) {
@@ -265,7 +268,7 @@ final class LeaderAddresses {
       NodeAddress route = routes.get(address);
       if (route != null
           && record.addressOf(node.runId()).equals(Optional.of(address))
-          && addresses.isUsedByServers(address, route)) {
+          && addresses.mayReplace(address, route)) {
         context.routes().probe(address, REPAIR_PROBE_MILLIS);
         tried &= context.routes().isProbed(address);
         // A name was recorded in place of its address while it did not resolve.

@@ -9,12 +9,29 @@ import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class RoutesTest {
+  private static final NodeAddress ROUTE = NodeAddress.parse("10.0.0.1:6379");
+  private static final String RUN_ID = "a".repeat(40);
+
+  private final List<Consumer<Optional<NodeReport>>> probes = new ArrayList<>();
+  private final Routes routes =
+      new Context(
+              new MasterSettings("g", 1),
+              Departures.ALL,
+              () -> 1,
+              Author.NONE,
+              (channel, result) -> probes.add(result))
+          .routes();
+
   private static ElectionRecord record() {
     NodeAddress master = NodeAddress.parse("127.0.0.1:7001");
     PersistentState.Group group =
@@ -25,15 +42,30 @@ class RoutesTest {
   }
 
   @Test
+  void theResultOfAProbeLastsAsLongAsItsTime() {
+    routes.probe(ROUTE, 10_000);
+    probes.get(0).accept(NodeReport.ofInfo(ROUTE, "run_id:" + RUN_ID + "\r\nrole:master\r\n"));
+
+    routes.surveyed(null, List.of());
+
+    assertThat(routes.isProbed(ROUTE)).isTrue();
+    assertThat(routes.leadsTo(ROUTE, RUN_ID)).isTrue();
+  }
+
+  @Test
+  void aDiscardedProbeIsRepeatedAtOnce() {
+    routes.probe(ROUTE, 10_000);
+    probes.get(0).accept(Optional.empty());
+
+    routes.discardProbe(ROUTE);
+    assertThat(routes.isProbed(ROUTE)).isFalse();
+
+    routes.probe(ROUTE, 10_000);
+    assertThat(probes).hasSize(2);
+  }
+
+  @Test
   void onlyAChangedRecordRenewsTheMap() {
-    Routes routes =
-        new Context(
-                new MasterSettings("g", 1),
-                Departures.ALL,
-                () -> 1,
-                Author.NONE,
-                (channel, result) -> {})
-            .routes();
     routes.use(record());
     NodeMap map = routes.map();
 

@@ -67,6 +67,18 @@ class ReplicationAddressesTest {
     assertThat(known.candidates(master, B)).isEqualTo(expected);
   }
 
+  @Test
+  void aLoopbackRouteNeverReplacesANetworkAddress() {
+    NodeAddress loopback = new NodeAddress("127.0.1.1", A.port());
+    ReplicationAddresses known = connected(A, A);
+
+    announces(A, loopback).accept(known);
+    assertThat(known.mayReplace(A, loopback)).isFalse();
+
+    announces(A, D).accept(known);
+    assertThat(known.mayReplace(A, D)).isTrue();
+  }
+
   static Stream<Arguments> masterThatAReplicaReports() {
     return Stream.of(
         argumentSet("a recorded address stays", D, A, A),
