@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Three nodes with host names and changing addresses. Only child JVMs can resolve the names. */
 public final class NamedGroup {
@@ -23,6 +24,7 @@ public final class NamedGroup {
   private final Path hosts;
   private final List<RedisNode> nodes = new ArrayList<>();
   private int addresses;
+  private boolean unusedFirst;
 
   /** Starts {@code redis-0} as the master of {@code redis-1} and {@code redis-2}. */
   public NamedGroup(RedisServers servers) {
@@ -91,11 +93,22 @@ public final class NamedGroup {
     Files.writeString(hosts, "");
   }
 
+  /** Lists another address before that of each node. No server listens there. */
+  public void addUnusedAddresses() {
+    unusedFirst = true;
+    publish();
+  }
+
+  private Stream<String> addressesOf(RedisNode node) {
+    String own = node.address().host();
+    return unusedFirst ? Stream.of(own.replace("127.37.", "127.38."), own) : Stream.of(own);
+  }
+
   private void publish() {
     List<String> lines =
         nodes.stream()
             .filter(RedisNode::isAlive)
-            .map(n -> n.address().host() + " " + name(n).host())
+            .flatMap(n -> addressesOf(n).map(ip -> ip + " " + name(n).host()))
             .toList();
     try {
       Files.move(

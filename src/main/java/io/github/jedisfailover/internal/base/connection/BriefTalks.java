@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.net.InetAddress;
 import java.net.SocketException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +31,20 @@ public final class BriefTalks implements AutoCloseable {
    * @throws redis.clients.jedis.exceptions.JedisException if one of them fails, or once closed
    */
   public <T> T ask(NodeAddress node, Function<Connection, T> question) {
-    LinkSocket socket = new LinkSocket(node, config);
+    return ask(new LinkSocket(node, config), question);
+  }
+
+  /**
+   * As {@link #ask}, at one IP address of a name. The address mapper gets what it gets from a
+   * monitor: that address, or with TLS the name.
+   */
+  public <T> T askAt(NodeAddress name, InetAddress ip, Function<Connection, T> question) {
+    return TlsLayer.isAskedFor(config)
+        ? ask(new LinkSocket(name, config).pinnedUnlessMapped(ip), question)
+        : ask(new NodeAddress(ip.getHostAddress(), name.port()), question);
+  }
+
+  private <T> T ask(LinkSocket socket, Function<Connection, T> question) {
     open.add(socket);
     if (closed) {
       socket.cut(); // lost a race with closing

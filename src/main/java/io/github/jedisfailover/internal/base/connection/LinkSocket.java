@@ -58,6 +58,15 @@ public final class LinkSocket {
     return this;
   }
 
+  /** As {@link #pinnedTo}, unless the address mapper leads to another host. */
+  LinkSocket pinnedUnlessMapped(InetAddress ip) {
+    try {
+      return Dialer.target(address, config).getHost().equals(address.host()) ? pinnedTo(ip) : this;
+    } catch (RuntimeException e) {
+      throw new LocalConnectException(address, e);
+    }
+  }
+
   /**
    * Connects and authenticates. A failure leaves no socket open.
    *

@@ -23,6 +23,7 @@ import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -108,6 +109,11 @@ public final class Participant {
     context = new Context(settings, departures, random, author, access);
     follower = new Follower(context, access);
     health = new ElectionHealth(context, follower);
+  }
+
+  /** The newest record that this participant knows. */
+  public Optional<ElectionRecord> record() {
+    return Optional.ofNullable(follower.known());
   }
 
   /** The time by which the next input is needed, at least a {@link ElectionInput.Tick}. */

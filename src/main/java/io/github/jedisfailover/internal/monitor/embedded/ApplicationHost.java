@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.listener.ListenerAccess;
 import io.github.jedisfailover.internal.monitor.listener.ListenerFacts;
@@ -216,14 +217,18 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
           seeds.add(name, names);
         };
     groups.named(name, names);
+    AddressSearch search = new AddressSearch(names, name, group.clientConfig(), false, threads);
+    seeds.add(search);
     Optional<PersistentState.Group> known = stored.group(name);
     if (known.isPresent()) {
+      names.use(new AddressChoice(known.get(), ""));
       found.accept(known.get().master(), names.lookUp(), true);
       return;
     }
-    LinkConfig connection = SeedScan.connection(group.clientConfig(), myId());
+    LinkConfig connection = SeedScan.connection(groups.clientConfig(name), myId());
     OtherVoters others = new OtherVoters(setup.config(), me(), myId());
-    SeedScan scan = new SeedScan(threads, setup.clock(), name, names, connection, others, found);
+    SeedScan scan =
+        new SeedScan(threads, setup.clock(), name, names, search, connection, others, found);
     groups.search(name, scan, threads);
   }
 
@@ -245,6 +250,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   @Override
   public void store(PersistentState state) throws IOException {
     disk.save(state);
+    groups.recorded(state);
   }
 
   @Override
@@ -281,6 +287,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   @Override
   public void close() {
     monitor.close();
+    seeds.close();
     threads.close();
     store.close();
   }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.KeepAlive;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
@@ -24,6 +25,7 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
@@ -42,6 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.JedisClientConfig;
 
 /**
  * Runs one {@link Participant} in node election on its own thread. That thread never waits for I/O,
@@ -97,9 +100,12 @@ public final class ElectionRuntime implements AutoCloseable {
     loop = new MonitorLoop<>(threads.owner(), clock, this.metrics, MAX_BACKLOG, Integer.MAX_VALUE);
     reports = new EventReports(group.clientName(), events, clock);
     names = new SeedNames(group);
+    JedisClientConfig login = MonitorConfigs.login(group, config);
+    watch.add(new AddressSearch(names, group.masterName(), login, config.mayLead(), threads));
     LinkAccess access =
         LinkAccess.ofApplication(
-            MonitorConfigs.login(group, config), (command, any) -> settings.commandName(command));
+            LinkConfig.among(names::configured, login),
+            (command, any) -> settings.commandName(command));
     links =
         new ElectionLinks(
             threads,
@@ -207,6 +213,7 @@ public final class ElectionRuntime implements AutoCloseable {
       undecided = 0;
       participant.step(input, now).forEach(action -> loop.guarded(() -> carryOut(action)));
       wakeAt = participant.wakeAt();
+      participant.record().map(AddressChoice::of).ifPresent(names::use);
     }
 
     @Override
@@ -283,6 +290,7 @@ public final class ElectionRuntime implements AutoCloseable {
     loop.close();
     orders.close();
     links.close();
+    watch.close();
     threads.close();
   }
 }

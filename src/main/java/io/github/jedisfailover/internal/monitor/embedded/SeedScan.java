@@ -44,6 +44,7 @@ final class SeedScan implements Runnable {
   private final MonotonicClock clock;
   private final String masterName;
   private final SeedNames names;
+  private final AddressSearch search;
   private final JedisClientConfig config;
   private final BriefTalks talks;
   private final OtherVoters voters;
@@ -56,6 +57,7 @@ final class SeedScan implements Runnable {
       MonotonicClock clock,
       String masterName,
       SeedNames names,
+      AddressSearch search,
       JedisClientConfig config,
       OtherVoters voters,
       Found found) {
@@ -63,6 +65,7 @@ final class SeedScan implements Runnable {
     this.clock = clock;
     this.masterName = masterName;
     this.names = names;
+    this.search = search;
     this.config = config;
     this.talks = new BriefTalks(config);
     this.voters = voters;
@@ -78,8 +81,12 @@ final class SeedScan implements Runnable {
   public void run() {
     while (!closed) {
       List<NodeAddress> seeds = names.lookUp();
+      search.start();
       Map<NodeAddress, String> failures = new ConcurrentHashMap<>();
       Map<NodeAddress, InfoReport> answers = askAll(seeds, failures);
+      if (!failures.isEmpty() && hasOtherAddress()) {
+        continue;
+      }
       BootRule.Decision decision = BootRule.decide(answers);
       if (decision.master() == null) {
         decision = voters.decide(masterName, decision);
@@ -100,6 +107,12 @@ final class SeedScan implements Runnable {
         return;
       }
     }
+  }
+
+  /** The core must not begin with an address that a name is about to leave. */
+  private boolean hasOtherAddress() {
+    search.await();
+    return names.hasNewAddress();
   }
 
   private String ofGroup() {

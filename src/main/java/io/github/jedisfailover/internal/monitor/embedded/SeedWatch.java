@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +19,7 @@ final class SeedWatch implements Runnable {
 
   private final Consumer<CoreInput> core;
   private final Map<String, SeedNames> groups = new ConcurrentHashMap<>();
+  private final List<AddressSearch> searches = new CopyOnWriteArrayList<>();
   private final Map<String, CoreInput.Seeds> reportedSeeds = new ConcurrentHashMap<>();
   private final Map<String, String> reportedAddresses = new ConcurrentHashMap<>();
 
@@ -27,6 +30,16 @@ final class SeedWatch implements Runnable {
   /** Starts resolving a group's seeds. The core must already know the group. */
   void add(String masterName, SeedNames names) {
     groups.put(masterName, names);
+  }
+
+  /** Repeats this search after each lookup. */
+  void add(AddressSearch search) {
+    searches.add(search);
+  }
+
+  /** Aborts the searches. */
+  void close() {
+    searches.forEach(AddressSearch::close);
   }
 
   /** Makes the next lookup report its results even if they are unchanged. */
@@ -40,6 +53,7 @@ final class SeedWatch implements Runnable {
     reportAgain(); // A failure may have lost a report.
     do {
       groups.forEach(this::resolve);
+      searches.forEach(AddressSearch::start);
     } while (DaemonThreads.pause(PERIOD_MILLIS));
   }
 

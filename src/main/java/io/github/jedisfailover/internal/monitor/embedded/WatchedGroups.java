@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -36,7 +39,8 @@ final class WatchedGroups implements AutoCloseable {
 
   /** How the application connects to the nodes of a group that was added. */
   JedisClientConfig clientConfig(String masterName) {
-    return groups.get(masterName).config().clientConfig();
+    FailoverConfig config = groups.get(masterName).config();
+    return LinkConfig.among(config::nodes, config.clientConfig());
   }
 
   /** Looks for a master on a thread of its own; ends with {@link #close()}. */
@@ -51,6 +55,13 @@ final class WatchedGroups implements AutoCloseable {
   /** The seeds of a group that was added. */
   void named(String masterName, SeedNames names) {
     seeds.put(masterName, names);
+  }
+
+  /** Tells the seeds of each group which processes are its nodes. */
+  void recorded(PersistentState state) {
+    seeds.forEach(
+        (name, names) ->
+            state.group(name).ifPresent(group -> names.use(new AddressChoice(group, ""))));
   }
 
   /** Other seeds, from their next look-up on. */

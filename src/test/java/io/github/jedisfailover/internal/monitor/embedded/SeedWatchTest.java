@@ -3,13 +3,16 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.connection.OwnName;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.net.UnknownHostException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.SslOptions;
@@ -32,14 +35,16 @@ class SeedWatchTest {
                     .sslOptions(tls ? SslOptions.defaults() : null)
                     .build())
             .build();
-    return new SeedNames(group, this::lookUp);
+    return new SeedNames(
+        group, new OwnName("redis1", this::lookUp, server -> Optional.of(ip("10.0.0.1"))));
   }
 
-  private List<String> lookUp(String host) throws UnknownHostException {
-    if (!nameServer.containsKey(host)) {
-      throw new UnknownHostException(host);
-    }
-    return nameServer.get(host);
+  private List<InetAddress> lookUp(String host) {
+    return nameServer.getOrDefault(host, List.of()).stream().map(SeedWatchTest::ip).toList();
+  }
+
+  private static InetAddress ip(String text) {
+    return new InetSocketAddress(text, 1).getAddress();
   }
 
   /**
@@ -128,6 +133,53 @@ class SeedWatchTest {
 
     assertThat(names.lookUp())
         .contains(new NodeAddress("10.0.0.1", 1), new NodeAddress("10.0.0.7", 1));
+  }
+
+  @Test
+  void aNameTakesTheAddressThatHasAnsweredAndKeepsIt() {
+    NodeAddress name = new NodeAddress("redis1", 1);
+    nameServer.put("redis1", List.of("10.0.0.7", "10.0.0.1"));
+    SeedNames names = names(false);
+    updates(names);
+    assertThat(names.unanswered()).containsExactly(name);
+
+    names.answered(name, ip("10.0.0.1"));
+    names.answered(name, ip("10.0.0.7"));
+
+    assertThat(names.lookUp())
+        .extracting(NodeAddress::host)
+        .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
+    assertThat(names.unanswered()).isEmpty();
+  }
+
+  @Test
+  void theOwnNameGetsItsNetworkAddressAndKeepsItWhileTheOtherNamesFail() {
+    nameServer.clear();
+    nameServer.put("redis1", List.of("127.0.1.1"));
+    SeedNames names = names(false);
+    updates(names);
+    assertThat(names.found()).containsEntry("redis1", "127.0.1.1");
+
+    nameServer.put("redis2", List.of("10.0.0.2"));
+    assertThat(names.lookUp()).extracting(NodeAddress::host).doesNotContain("127.0.1.1");
+
+    nameServer.remove("redis2");
+    updates(names);
+    assertThat(names.found()).containsEntry("redis1", "10.0.0.1");
+  }
+
+  @Test
+  void theOwnNameReturnsToLoopbackIfItsServerAnswersOnlyThere() {
+    NodeAddress name = new NodeAddress("redis1", 1);
+    nameServer.put("redis1", List.of("127.0.1.1"));
+    SeedNames names = names(false);
+    updates(names);
+    assertThat(names.candidates(name)).containsExactly(ip("10.0.0.1"), ip("127.0.1.1"));
+
+    names.answered(name, ip("127.0.1.1"));
+    updates(names);
+
+    assertThat(names.found()).containsEntry("redis1", "127.0.1.1");
   }
 
   @Test

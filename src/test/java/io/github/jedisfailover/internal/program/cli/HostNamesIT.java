@@ -103,6 +103,24 @@ class HostNamesIT {
   }
 
   @Test
+  void aNameWithSeveralAddressesStandsForTheOneThatAnswers() throws IOException {
+    try (RedisServers servers = RedisServers.open()) {
+      NamedGroup pods = new NamedGroup(servers);
+      pods.addUnusedAddresses();
+      List<RedisNode> all = pods.group().nodes();
+      all.forEach(node -> node.command("REPLICAOF", "127.0.0.1", "1"));
+      String names = nodes(pods.names());
+
+      assertChanged(
+          run(pods, "settle --node-election " + pods.name(all.get(0)) + names), all.get(0));
+      assertThat(record(all.get(0)).members().all())
+          .containsExactlyInAnyOrder(pods.group().addresses());
+      assertChanged(run(pods, "switchover --to " + pods.name(all.get(1)) + names), all.get(1));
+      assertShows(run(pods, "status" + names), pods.group().addresses());
+    }
+  }
+
+  @Test
   void movedNodesAreShownOnceAndSettledWhileTheRecordHasTheirFormerAddresses() throws IOException {
     try (RedisServers servers = RedisServers.open()) {
       NamedGroup pods = elected(servers);

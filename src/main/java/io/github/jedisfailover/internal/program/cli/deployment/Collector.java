@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -52,6 +54,8 @@ public final class Collector implements AutoCloseable {
   private final BriefTalks monitorTalks;
   private final BriefTalks anonymousTalks;
   private final BriefTalks electionTalks;
+  private final BriefTalks addressTalks;
+  private final HostLookup lookup = new HostLookup();
   private final @Nullable NodeAddress forced;
   private RecordedNodes located = RecordedNodes.NONE;
   private boolean undecided;
@@ -66,10 +70,20 @@ public final class Collector implements AutoCloseable {
   public Collector(DeploymentAccess target, @Nullable NodeAddress forced) {
     this.target = target;
     this.forced = forced;
-    this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
+    this.nodeTalks = new BriefTalks(config(amongNodes(target.nodeLogin())));
+    this.addressTalks = new BriefTalks(config(target.nodeLogin()));
     this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
     this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
-    this.electionTalks = new BriefTalks(config(target.electionLogin()));
+    this.electionTalks = new BriefTalks(config(amongNodes(target.electionLogin())));
+  }
+
+  /** Returns the login with the nodes that were found so far, which this host's own name needs. */
+  public JedisClientConfig amongNodes(JedisClientConfig login) {
+    return LinkConfig.among(lookup::nodes, login);
+  }
+
+  HostLookup lookup() {
+    return lookup;
   }
 
   private JedisClientConfig config(JedisClientConfig login) {
@@ -162,6 +176,7 @@ public final class Collector implements AutoCloseable {
     known.stream()
         .filter(a -> !first.contains(a) && !a.equals(NodeFacts.NOBODY))
         .forEach(first::add);
+    lookup.add(first);
     Map<NodeAddress, NodeFacts> nodes =
         rounds(
             first,
@@ -169,6 +184,7 @@ public final class Collector implements AutoCloseable {
             n -> {
               List<NodeAddress> named = named(n).toList();
               announced.addAll(named);
+              lookup.add(named);
               return named.stream();
             });
     ElectionSurvey survey =
@@ -184,7 +200,7 @@ public final class Collector implements AutoCloseable {
         nodes.values().stream()
             .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
             .toList();
-    NodeIdentities identities = new NodeIdentities(all, managed, located);
+    NodeIdentities identities = new NodeIdentities(all, managed, located, lookup);
     if (monitored || located.usesNames()) {
       identities.omitAbandoned(first);
     }
@@ -215,6 +231,7 @@ public final class Collector implements AutoCloseable {
     Set<NodeAddress> discovered = new LinkedHashSet<>(nodes.keySet());
     ElectionSearch search =
         new ElectionSearch(
+            lookup,
             wanted -> {
               List<NodeAddress> more = wanted.stream().filter(a -> !nodes.containsKey(a)).toList();
               nodes.putAll(together(more, a -> node(a, settingsToo)));
@@ -227,13 +244,11 @@ public final class Collector implements AutoCloseable {
 
   /** Returns the group's address for a node that the operator has given by name or by address. */
   public static NodeAddress identify(Facts facts, NodeAddress given) {
+    List<NodeAddress> nodes = facts.nodes().stream().map(NodeFacts::address).toList();
+    HostLookup names = new HostLookup().add(nodes);
     return facts.aliases().containsKey(given)
         ? facts.identify(given)
-        : facts.nodes().stream()
-            .map(NodeFacts::address)
-            .filter(node -> HostLookup.isSame(given, node))
-            .findFirst()
-            .orElse(given);
+        : nodes.stream().filter(node -> names.isSame(given, node)).findFirst().orElse(given);
   }
 
   private List<ElectionQuestions.Answer> registers(Collection<NodeFacts> nodes) {
@@ -338,10 +353,22 @@ public final class Collector implements AutoCloseable {
 
   private NodeFacts node(NodeAddress node, boolean settingsToo) {
     try {
-      return nodeTalks.askAgainIfDropped(
-          node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
+      NodeFacts facts =
+          nodeTalks.askAgainIfDropped(
+              node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
+      lookup.search(node, ip -> runId(node, ip));
+      return facts;
     } catch (JedisException e) {
       return NodeFacts.silent(node, reason(node, e, target.nodeLogin(), "--tls"), refuses(e));
+    }
+  }
+
+  private Optional<String> runId(NodeAddress name, InetAddress ip) {
+    try {
+      String info = addressTalks.askAt(name, ip, c -> Connections.ask(c, Command.INFO, "server"));
+      return Optional.of(NodeInfo.parse(info).runId());
+    } catch (JedisException e) {
+      return Optional.empty();
     }
   }
 
@@ -401,6 +428,7 @@ public final class Collector implements AutoCloseable {
   @Override
   public void close() {
     nodeTalks.close();
+    addressTalks.close();
     monitorTalks.close();
     anonymousTalks.close();
     electionTalks.close();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectionSearch {
   private static final int ROUNDS = 3;
 
+  private final HostLookup lookup;
   private final Function<List<NodeAddress>, List<Answer>> query;
   private final Set<NodeAddress> queried = new HashSet<>();
   private final List<Answer> answers = new ArrayList<>();
@@ -23,7 +24,8 @@ final class ElectionSearch {
   /**
    * @param query returns the answers of the reachable nodes, and is given each address once
    */
-  ElectionSearch(Function<List<NodeAddress>, List<Answer>> query) {
+  ElectionSearch(HostLookup lookup, Function<List<NodeAddress>, List<Answer>> query) {
+    this.lookup = lookup;
     this.query = query;
   }
 
@@ -37,7 +39,7 @@ final class ElectionSearch {
     ElectionSurvey survey = new ElectionSurvey(target, answers(discovered), RecordedNodes.NONE);
     for (int i = 0; i < ROUNDS && survey.record().isPresent(); i++) {
       RecordedNodes located =
-          new RecordedNodes(survey.record().get(), named, forced, this::reports);
+          new RecordedNodes(survey.record().get(), named, forced, lookup, this::reports);
       survey = new ElectionSurvey(target, answers(located.select(discovered)), located);
     }
     return survey;

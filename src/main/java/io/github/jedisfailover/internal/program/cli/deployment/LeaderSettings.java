@@ -112,19 +112,32 @@ public final class LeaderSettings {
             .orElse(target.nodes());
     settings.put(
         "nodes",
-        nodes.stream().map(node -> named(node, names).toString()).collect(Collectors.joining(",")));
+        nodes.stream()
+            .map(node -> named(target, collector.lookup(), node, names).toString())
+            .collect(Collectors.joining(",")));
     return settings;
   }
 
   /** Returns the node as a leader stores it: by its IP address, or with TLS by its name. */
-  public static NodeAddress address(DeploymentAccess target, NodeAddress node) {
-    return TlsLayer.isAskedFor(target.nodeLogin()) ? node : HostLookup.address(node).orElse(node);
+  public static NodeAddress address(
+      DeploymentAccess target, Collector collector, NodeAddress node) {
+    return TlsLayer.isAskedFor(target.nodeLogin())
+        ? node
+        : collector.lookup().address(node).orElse(node);
   }
 
-  /** Returns the node's host name, if that name leads to the node on this host too. */
-  private static NodeAddress named(NodeAddress node, Collection<NodeAddress> names) {
+  /**
+   * Returns the node's host name, if that name leads to the node on this host too. A command cannot
+   * wait until its leader has tried the other addresses of a name.
+   */
+  private static NodeAddress named(
+      DeploymentAccess target, HostLookup lookup, NodeAddress node, Collection<NodeAddress> names) {
+    if (!TlsLayer.isAskedFor(target.nodeLogin())
+        && !lookup.address(node).equals(lookup.first(node))) {
+      return lookup.address(node).orElse(node);
+    }
     return names.stream()
-        .filter(name -> HostLookup.address(name).equals(Optional.of(node)))
+        .filter(name -> lookup.first(name).equals(Optional.of(node)))
         .findFirst()
         .orElse(node);
   }

@@ -23,11 +23,14 @@ final class NodeIdentities {
   private final List<NodeFacts> nodes = new ArrayList<>();
   private final Map<NodeAddress, NodeAddress> aliases = new HashMap<>();
   private final Set<NodeAddress> managed;
+  private final HostLookup lookup;
 
   /**
    * @param managed the addresses that the monitors or the record use, which take precedence
    */
-  NodeIdentities(List<NodeFacts> queried, Set<NodeAddress> managed, RecordedNodes located) {
+  NodeIdentities(
+      List<NodeFacts> queried, Set<NodeAddress> managed, RecordedNodes located, HostLookup lookup) {
+    this.lookup = lookup;
     this.managed = managed;
     Map<NodeAddress, NodeAddress> names = located.names();
     aliases.putAll(located.aliases());
@@ -51,12 +54,11 @@ final class NodeIdentities {
   /**
    * With TLS, a node may answer only under its name. The name of a stopped pod does not resolve.
    */
-  private static boolean isSame(
-      NodeFacts node, NodeFacts kept, Map<NodeAddress, NodeAddress> names) {
+  private boolean isSame(NodeFacts node, NodeFacts kept, Map<NodeAddress, NodeAddress> names) {
     String runId = node.info().runId();
     return runId.isEmpty()
         ? kept.address().equals(names.get(node.address()))
-            || HostLookup.isSame(node.address(), kept.address())
+            || lookup.isSame(node.address(), kept.address())
         : runId.equals(kept.info().runId());
   }
 
@@ -79,7 +81,7 @@ final class NodeIdentities {
 
   /** Monitors report no host names, so names that do not resolve are taken for their lost nodes. */
   void omitUnresolved() {
-    omitLost(n -> HostLookup.address(n.address()).isEmpty());
+    omitLost(n -> lookup.address(n.address()).isEmpty());
   }
 
   /** Omits these unreachable addresses, if each can stand for an unreachable managed node. */

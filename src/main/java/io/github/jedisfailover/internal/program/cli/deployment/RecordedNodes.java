@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -43,10 +44,12 @@ final class RecordedNodes {
   private final Map<NodeAddress, NodeAddress> aliases = new HashMap<>();
   private final Map<NodeAddress, String> rejections = new HashMap<>();
   private final Map<NodeAddress, NodeFacts> displaced = new TreeMap<>();
+  private final HostLookup dns;
   private final NodeMap map;
   private final NodeOrigins origins;
 
   private RecordedNodes() {
+    dns = new HostLookup();
     map = new NodeMap(new Lookup(new CoreInput.Seeds("", List.of(), Map.of()), Map.of()));
     origins = NodeOrigins.UNKNOWN;
   }
@@ -59,18 +62,26 @@ final class RecordedNodes {
       ElectionRecord record,
       DeploymentAccess target,
       @Nullable NodeAddress forced,
+      HostLookup dns,
       Function<Set<NodeAddress>, List<NodeReport>> read) {
+    this.dns = dns.add(record.nodes());
     bound.putAll(record.group().nodes().names());
     List<NodeAddress> given = (forced == null ? target : target.with(forced)).nodes();
     if (!TlsLayer.isAskedFor(target.nodeLogin())) {
       Stream.concat(given.stream(), bound.keySet().stream())
           .filter(name -> !IpText.isIp(name.host()))
-          .forEach(name -> HostLookup.address(name).ifPresent(ip -> resolved.put(name, ip)));
+          .forEach(name -> dns.address(name).ifPresent(ip -> resolved.put(name, ip)));
     }
     Set<NodeAddress> recorded = withoutVacated(record);
     Set<NodeAddress> candidates = new HashSet<>(recorded);
     candidates.addAll(resolved.values());
     read.apply(candidates).forEach(node -> reports.put(node.address(), node));
+    AddressChoice choice = AddressChoice.of(record);
+    resolved.replaceAll(
+        (name, ip) ->
+            name.equals(forced) || !reports.containsKey(ip) || choice.accepts(name, reports.get(ip))
+                ? ip
+                : dns.first(name).orElse(ip));
 
     NodeMap unforced = map(record, lookup(record, target.nodes()), null);
     reports.keySet().forEach(node -> rejections.put(node, unforced.whyRejected(resolve(node))));
@@ -182,7 +193,10 @@ final class RecordedNodes {
     configured.stream()
         .filter(name -> !IpText.isIp(name.host()))
         .forEach(
-            name -> HostLookup.address(name).ifPresent(ip -> hosts.put(name.host(), ip.host())));
+            name ->
+                Optional.ofNullable(resolved.get(name))
+                    .or(() -> dns.address(name))
+                    .ifPresent(ip -> hosts.put(name.host(), ip.host())));
     List<NodeAddress> routes = configured.stream().map(this::resolve).distinct().toList();
     return new Lookup(new CoreInput.Seeds(record.group().name(), routes, names), hosts);
   }

@@ -1,0 +1,57 @@
+package io.github.jedisfailover.internal.base.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OwnNameTest {
+  private static final InetAddress NETWORK = ip("10.0.0.1");
+  private static final Map<String, String> HOSTS =
+      Map.of(
+          "own", "127.0.1.1",
+          "alias", "127.0.1.1",
+          "localhost", "127.0.1.1",
+          "127.0.1.1", "127.0.1.1",
+          "tunnel", "127.0.0.1",
+          "interface", "10.0.0.1",
+          "remote", "10.0.0.2");
+
+  private static InetAddress ip(String text) {
+    return new InetSocketAddress(text, 1).getAddress();
+  }
+
+  private static List<InetAddress> lookUp(String host) {
+    return Stream.ofNullable(HOSTS.get(host)).map(OwnNameTest::ip).toList();
+  }
+
+  @ParameterizedTest(name = "{0} beside {1}: {2}")
+  @CsvSource({
+    "own, remote, true",
+    "alias, unknown remote, true",
+    "localhost, remote, false",
+    "127.0.1.1, remote, false",
+    "tunnel, remote, false",
+    "interface, remote, false",
+    "own, alias tunnel interface unknown, false"
+  })
+  void onlyTheOwnNameBesideARemoteNodeIsCorrected(String host, String others, boolean corrected) {
+    OwnName own =
+        new OwnName(
+            "own",
+            OwnNameTest::lookUp,
+            server -> Optional.of(NETWORK).filter(any -> !NETWORK.equals(server.getAddress())));
+    List<NodeAddress> nodes =
+        Stream.of((host + " " + others).split(" ")).map(name -> new NodeAddress(name, 1)).toList();
+
+    assertThat(own.networkAddresses(host, lookUp(host), nodes))
+        .isEqualTo(corrected ? List.of(NETWORK) : List.of());
+  }
+}
