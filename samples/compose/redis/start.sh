@@ -40,7 +40,7 @@ check_data() {
   [ ! -e "${dir:-$PWD}/$aof" ] || found=${dir:-$PWD}/$aof
   [ ! -e "$parts/$aof.manifest" ] || found=$parts
   if ! setting appendonly "$1" | grep -qix yes; then
-    [ -z "$found" ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off, first run SAVE, CONFIG SET appendonly no and CONFIG REWRITE."
+    [ -z "$found" ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off after that, remove shutdown-on-sigterm, run SAVE, stop the server, and move $found away."
   elif [ -z "$found" ] && [ -s "$snapshot" ]; then
     for file in "$parts/$aof"*; do
       [ ! -s "$file" ] || fail "$parts has data but no manifest. Restore the manifest, or move the directory away."
@@ -83,6 +83,7 @@ esac
   sed "$adapt" "$scripts/redis.conf"
   printf '\nrequirepass %s\n' "$(quoted "$REDIS_PASSWORD")"
   printf 'masterauth %s\n' "$(quoted "$REDIS_PASSWORD")"
+  setting appendonly "$scripts/redis.conf" | sed 's/^/appendonly /' # An included file may change before the next start.
   if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then
     printf 'user default on %s ~* &* +@all\n' "$passwords"
   fi

@@ -132,9 +132,18 @@ public final class InitCommand implements Callable<Integer> {
         Objects.requireNonNullElse(maxmemory, "512mb"),
         new BindAddresses(
             members,
-            items(Objects.requireNonNullElse(bind, "")).toList(),
-            items(Objects.requireNonNullElse(httpBind, "127.0.0.1")).toList()),
+            bind == null ? List.of() : addresses("--bind", bind),
+            addresses("--http-bind", Objects.requireNonNullElse(httpBind, "127.0.0.1"))),
         tls != null);
+  }
+
+  /** An unset shell variable must not open all interfaces. */
+  private static List<String> addresses(String option, String list) {
+    List<String> addresses = items(list).toList();
+    if (addresses.isEmpty()) {
+      throw new IllegalArgumentException(option + " must have IP addresses, was '" + list + "'");
+    }
+    return addresses;
   }
 
   private static Stream<String> items(String list) {

@@ -42,7 +42,7 @@ final class NextSteps {
     values.put("source", quoted(output.resolve(plan.directory(node))));
     values.put(
         "destination",
-        quoted(node.toString().replaceFirst("\\d+$", "") + plan.instance(node) + "-setup"));
+        quoted(node.toString().replaceFirst("\\d+$", "") + plan.instance(node) + "-setup.tmp"));
     return Template.render("steps-node.txt", values);
   }
 

@@ -26,12 +26,14 @@ trap 'exit 1' HUP INT PIPE TERM
 
 # The copy goes to the file system that must have room for the data anyway.
 [ -d "$data" ] || data=${data%/*}
+# install.sh has not yet given an existing directory, such as a mount point, to the server's user.
+setpriv --reuid "$server" --regid "$server" --init-groups test -x "$data" || data=${data%/*}
 work=$(mktemp -d "$data/import-check.XXXXXX")
 install -m 644 -- "$snapshot" "$work/dump.rdb" || fail "Cannot copy $snapshot to $data."
 
 # The later lines also override the settings of included files.
 {
-  grep -Ehiv '^\s*(dir|logfile|rename-command|tls-\S+)\s' -- "$here/redis.conf" "$here/node.conf"
+  grep -aEhiv '^\s*(dir|logfile|rename-command|tls-\S+)\s' -- "$here/redis.conf" "$here/node.conf"
   printf '%s\n' "dir $work" 'port 0' 'unixsocket socket' 'unixsocketperm 700' 'aclfile ""' 'requirepass ""' \
     'replicaof no one' 'min-replicas-to-write 0' 'appendonly no' 'save ""' \
     'daemonize no' 'supervised no' 'pidfile ""' 'logfile ""' 'loglevel notice' 'syslog-enabled no' 'oom-score-adj no'

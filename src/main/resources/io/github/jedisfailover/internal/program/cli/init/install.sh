@@ -217,6 +217,7 @@ if [ -n "$monitor" ]; then
   run_as_in_unit "$monitor_unit" java -jar "$here/jedis-failover-cli.jar" --version ||
     fail "The monitor does not start. It needs Java 17 or later on systemd's PATH, for example as a link in /usr/local/bin. Nothing was changed."
   http=$(unit_text "$monitor_unit" | grep '^ExecStart=' | sed -n '$s/.* --http[ =]\([^ ]*:[0-9][0-9]*\).*/\1/p' | tr -d '[]"')
+  case $http in *[$%]*) http='' ;; esac # Only systemd can expand this address.
   http_host=${http%:*} http_port=${http##*:}
   [ -z "$http" ] || check_socket --http-bind "$http_host" "$http_port" "$monitor_unit"
 fi

@@ -146,6 +146,7 @@ class InitTest {
           --name=a -n=a,b,me:secret@c         | without credentials
           --name=a -n=a,b,c --maxmemory=512   | --maxmemory must
           --name=a -n=a,b,c --bind=eth0       | --bind must
+          --name=a -n=a,b,c --bind=,          | --bind must
           --name=a -n=a,b,c --http-bind=a:1   | --http-bind must
           --name=a -n=a,b,c --bind=10.0.0.1,10.0.0.2 | one address for each node
           --name=a -n=a,b,c --http-bind=::1,::2      | one for each node
@@ -166,7 +167,7 @@ class InitTest {
   @Test
   void nodesCanShareAHostAndUseIpv6() throws IOException {
     assertThat(init("it's", NAME, "--nodes=[fd00::1], a,a:9379", "--server=valkey").ends(0).out())
-        .contains("it'\\''s/fd00__1' '[fd00::1]:shop-setup'", "settle '[fd00::1]:6379'");
+        .contains("it'\\''s/fd00__1'/* '[fd00::1]:shop-setup.tmp'", "settle '[fd00::1]:6379'");
     assertThat(read("it's/fd00__1/node.conf")).contains("bind fd00::1\n", "announce-ip fd00::1\n");
     assertThat(read("it's/a+9379/node.conf"))
         .contains("port 9379\n", "/var/lib/valkey-shop-9379\n");

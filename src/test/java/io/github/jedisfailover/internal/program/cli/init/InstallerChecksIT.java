@@ -109,6 +109,15 @@ class InstallerChecksIT {
     shell.run("cmp original.rdb old/dump.rdb; cmp original.rdb var/lib/*/dump.rdb");
   }
 
+  @Test
+  void anImportAcceptsADataDirectoryThatOnlyRootMayEnter() throws IOException {
+    init(REDIS, "");
+    snapshot("redis", "DEBUG POPULATE 1000");
+    shell.run("mkdir -m 700 $(sed -n 's/^dir //p' %s/*.conf | tr -d '\"')".formatted(node));
+
+    assertAccepted(IMPORT);
+  }
+
   @ParameterizedTest
   @CsvSource({"true", "false"})
   void theTemporaryServerIsPrivateAndEndsWithItsScript(boolean killed) throws IOException {
@@ -207,7 +216,7 @@ class InstallerChecksIT {
   void repeatedStepsDoNotUseOlderFiles() throws IOException {
     String steps = init(REDIS, "");
     shell.stub("ssh", "exec sh -c \"${*: -1}\"");
-    shell.stub("scp", "exec cp $1 $2 ${3#*:}");
+    shell.stub("scp", "target=${*: -1}; exec cp \"${@:1:$#-1}\" \"${target#*:}\"");
     shell.stub(
         "sudo", "[ $1 = apt-get ] || [ $1 = chown ] || [ $1 = sh ] || exec \"$@\"; [ $1 != sh ]");
     String install = steps.replaceFirst("(?s).*?\n +((?:ssh|scp) .*?install\\.sh[^\n]*).*", "$1");
@@ -222,7 +231,7 @@ class InstallerChecksIT {
     shell.run("echo new >" + node + "/users.acl; echo new >shop/application/application.yml");
 
     shell.start(install).ends(1);
-    assertThat(root.resolve("shop-" + port + "-setup/users.acl")).hasContent("new");
+    assertThat(root.resolve("shop-" + port + "-setup.tmp/users.acl")).hasContent("new");
     assertThat(shell.start(application).ends(1)).contains("application.yml");
   }
 }
