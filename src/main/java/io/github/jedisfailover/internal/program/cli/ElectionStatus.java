@@ -67,7 +67,14 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
   }
 
   private Optional<HistoryStatus> history() {
-    return election.stored().map(stored -> new HistoryStatus(stored.history(), stored.epoch()));
+    boolean tooOld =
+        facts.nodes().stream()
+            .filter(NodeFacts::answered)
+            .allMatch(node -> node.info().version().startsWith("6."));
+    return election
+        .stored()
+        .filter(any -> !tooOld)
+        .map(stored -> new HistoryStatus(stored.history(), stored.epoch()));
   }
 
   private String leader() {

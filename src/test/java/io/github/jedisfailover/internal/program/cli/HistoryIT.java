@@ -100,6 +100,22 @@ class HistoryIT {
   }
 
   @Test
+  void aPromotionByHandIsNotAttributedToTheClient() {
+    start("first").close();
+    RedisNode old = group.master();
+    RedisNode next = group.replicas().get(0);
+    next.promote();
+    group.nodes().stream().filter(node -> !node.equals(next)).forEach(node -> node.replicaOf(next));
+    group.awaitInSync(next);
+
+    start("second");
+
+    JsonObject change = history().get(0);
+    assertThat(change.get("formerMaster").getAsString()).isEqualTo(old.toString());
+    assertThat(change.get("cause").getAsString()).startsWith("promoted by another party");
+  }
+
+  @Test
   void aLeaderRestoresTheNewestCopyBesideAMissingAndADamagedOne() {
     RedisFailoverClient client = start("first");
     crash(client);

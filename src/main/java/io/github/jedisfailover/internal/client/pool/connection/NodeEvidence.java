@@ -212,7 +212,8 @@ public final class NodeEvidence {
 
   /** Records a successful command. Unless writes have timed out, this reads only one field. */
   public void succeeded(CommandArguments command) {
-    if (writesStalledSince != 0 && isWrite(command)) {
+    // A script with the flag no-writes also runs during a pause.
+    if (writesStalledSince != 0 && isWrite(command) && !CommandTraits.has(command, Trait.SCRIPT)) {
       endWriteStall();
     }
   }

@@ -418,10 +418,10 @@ public record MasterTable(
   private boolean isFirstMaster(ReplicationStatus master) {
     return record.runId().isEmpty()
         && master.isDetached()
-        && master.isBlank()
         && PromotionRule.isCandidate(master)
         && absent == Absent.NONE
-        && members.stream().allMatch(ReplicationStatus::isBlank);
+        && Stream.concat(Stream.of(master), members.stream())
+            .allMatch(node -> node.isBlank() && node.data().empty());
   }
 
   /** Whether the group must wait rather than start empty. */

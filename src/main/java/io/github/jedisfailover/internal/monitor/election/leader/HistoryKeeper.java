@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.HistoryText;
@@ -10,6 +11,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the {@link MasterHistory} of one term. Its text only accompanies the writes of the record,
@@ -20,6 +22,7 @@ final class HistoryKeeper {
   private final Author author;
   private MasterHistory history = MasterHistory.NONE;
   private String text = "";
+  private boolean switchesOver; // Whether this leader has paused the current master's writes.
 
   HistoryKeeper(Author author) {
     this.author = author;
@@ -38,9 +41,13 @@ final class HistoryKeeper {
   /**
    * Takes the result of one step of the core. The record names a new master after its promotion.
    *
-   * @param settles whether an operator's {@code settle} is running
+   * @param order the operator's command that is running
    */
-  void note(ElectionRecord before, ElectionRecord next, List<CoreAction> actions, boolean settles) {
+  void note(
+      ElectionRecord before, ElectionRecord next, List<CoreAction> actions, @Nullable Order order) {
+    for (CoreAction action : actions) {
+      switchesOver |= action instanceof CoreAction.PauseWrites;
+    }
     long formerEpoch = before.group().configEpoch();
     long epoch = next.group().configEpoch();
     if (epoch <= formerEpoch) {
@@ -50,6 +57,7 @@ final class HistoryKeeper {
       keep(history.withSameMaster(formerEpoch, epoch), next);
       return;
     }
+    boolean moved = masterOf(before).equals(masterOf(next));
     keep(
         history.with(
             new MasterHistory.Change(
@@ -57,20 +65,23 @@ final class HistoryKeeper {
                 epoch,
                 epoch,
                 author.wallSeconds().getAsLong(),
-                masterOf(before),
-                masterOf(next),
-                settles ? "settle" : cause(actions),
+                moved ? before.master().toString() : masterOf(before),
+                moved ? next.master().toString() : masterOf(next),
+                order instanceof Order.Settle ? "settle" : cause(actions, order != null),
                 author.name())),
         next);
+    switchesOver = false;
   }
 
-  private static String cause(List<CoreAction> actions) {
+  private String cause(List<CoreAction> actions, boolean ordered) {
     for (CoreAction action : actions) {
       if (action instanceof CoreAction.PublishTopology topology && !topology.trouble().isEmpty()) {
         return "failover: the master " + topology.trouble();
       }
     }
-    return "switchover";
+    return ordered || switchesOver
+        ? "switchover"
+        : "promoted by another party, and adopted at this time";
   }
 
   /** A host name still identifies the node after its address has changed. */

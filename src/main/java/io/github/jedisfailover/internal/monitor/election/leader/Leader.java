@@ -273,7 +273,7 @@ public final class Leader implements LeaderLinks.Listener {
         next = next.withFlags(next.suspect(), true);
       }
     }
-    history.note(commits.latest(), next, actions, orders.runsSettle());
+    history.note(commits.latest(), next, actions, orders.running());
     announcer.noteStep(input, actions);
     carryOut(commits.submit(next, actions));
   }

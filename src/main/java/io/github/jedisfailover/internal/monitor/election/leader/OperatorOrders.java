@@ -40,7 +40,7 @@ final class OperatorOrders {
 
   private final List<CoreAction> answers = new ArrayList<>();
   private long lastOrderAt;
-  private long settleTicket = -1;
+  private ElectionInput.@Nullable Operator taken;
 
   OperatorOrders(Context context, LeaderLinks links, NodeLabels labels, Commits commits) {
     this.context = context;
@@ -73,8 +73,9 @@ final class OperatorOrders {
     return !tickets.isEmpty();
   }
 
-  boolean runsSettle() {
-    return tickets.contains(settleTicket);
+  /** The command that the core is executing. */
+  @Nullable Order running() {
+    return taken != null && tickets.contains(taken.ticket()) ? taken.order() : null;
   }
 
   boolean areAllAnswered() {
@@ -98,7 +99,7 @@ final class OperatorOrders {
   /** Removes the next command from the queue, for the core to execute. */
   CoreInput take() {
     ElectionInput.Operator next = queue.remove();
-    settleTicket = next.order() instanceof Order.Settle ? next.ticket() : settleTicket;
+    taken = next;
     return new CoreInput.Operator(next.ticket(), withRecordedAddress(next.order()));
   }
 

@@ -46,8 +46,8 @@ class PendingCommandsTest {
   @Test
   void onlyAnExecutedWriteEndsAStall() {
     evidence.timedOut(new CommandArguments(Command.SET));
-    sent(Command.GET, Command.BLPOP, Command.MULTI, Command.SET, Command.EXEC);
-    List.of("value", "job", "OK", "QUEUED").forEach(transcript::answered);
+    sent(Command.GET, Command.BLPOP, Command.EVAL, Command.MULTI, Command.SET, Command.EXEC);
+    List.of("value", "job", "result", "OK", "QUEUED").forEach(transcript::answered);
     assertThat(writesStall()).isTrue();
     transcript.answered(List.of("OK"));
     assertThat(writesStall()).isFalse();

@@ -552,6 +552,9 @@ class MasterTableTest {
     members(newNode(REPLICA_1), newNode(REPLICA_2).keys(7).loaded(7).aof(500));
     assertPromotes(Row.DEMOTED, REPLICA_2);
 
+    members(newNode(REPLICA_1).keys(7)); // It started empty, and was written to as a master.
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+
     master.priority(0);
     members(newNode(REPLICA_1), newNode(REPLICA_2));
     assertPromotes(Row.DEMOTED, REPLICA_1);
