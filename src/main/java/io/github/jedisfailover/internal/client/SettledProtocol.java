@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
@@ -42,9 +41,7 @@ record SettledProtocol(
   static SettledProtocol of(FailoverConfig config, MonotonicClock clock) {
     JedisClientConfig asked = config.clientConfig();
     if (asked.getRedisProtocol() != null) {
-      // The application's own implementation may change its answers, which a copy would not.
-      return new SettledProtocol(
-          asked, asked instanceof DefaultJedisClientConfig ? amongNodes(config, asked) : asked, 0);
+      return new SettledProtocol(asked, asked, 0);
     }
     long start = clock.millis();
     long timeout = config.startTimeout().toMillis();
@@ -54,15 +51,8 @@ record SettledProtocol(
         DefaultJedisClientConfig.builder().from(asked).protocol(spoken).build();
     return new SettledProtocol(
         commands,
-        amongNodes(config, spoken == RedisProtocol.RESP3 ? commands : withoutHandshake(asked)),
+        spoken == RedisProtocol.RESP3 ? commands : withoutHandshake(asked),
         Math.min(clock.millis() - start, timeout - Math.min(timeout / 2, RESERVE_MILLIS)));
-  }
-
-  private static JedisClientConfig amongNodes(FailoverConfig group, JedisClientConfig login) {
-    return DefaultJedisClientConfig.builder()
-        .from(login)
-        .hostAndPortMapper(Dialer.among(group::nodes, login))
-        .build();
   }
 
   private static JedisClientConfig withoutHandshake(JedisClientConfig asked) {

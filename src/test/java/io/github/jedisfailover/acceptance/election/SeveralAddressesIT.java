@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.election;
 
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,6 +18,7 @@ import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +32,7 @@ class SeveralAddressesIT {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"election", "voter", "unmonitored", "stranger"})
+  @ValueSource(strings = {"election", "voter", "unmonitored", "stranger", "late", "empty"})
   void aClientUsesTheAddressThatAnswers(String scenario) throws IOException {
     assumeTrue(System.getProperty("os.name").contains("Linux"), "needs all of 127.0.0.0/8");
     String lines = "127.39.1.N redis-N\n127.39.2.N redis-N";
@@ -79,6 +81,8 @@ class SeveralAddressesIT {
               application.failsOver(
                   "listen=auto&monitors=127.0.0.1:" + servers.ports().any(RedisServers.LOOPBACK));
           case "unmonitored" -> application.writesWithoutMonitors();
+          case "late" -> application.ignoresAServerThatAloneAnswers();
+          case "empty" -> application.copiesNothingToAStranger();
           default -> application.ignoresAStranger();
         }
       }
@@ -123,9 +127,44 @@ class SeveralAddressesIT {
       try (RedisFailoverClient client = client("staticNodes=true")) {
         client.set("order", "paid");
       }
+    }
+
+    private void ignoresAServerThatAloneAnswers() {
       group.replicas().forEach(RedisNode::kill);
-      try (RedisFailoverClient client = client("redis-1:P", "election=nodes")) {
-        assertThat(client.get("order")).isEqualTo("paid");
+      RedisNode stranger = group.nodes().get(0);
+      String uri = "redis+failover://redis-1:P,redis-2:P,redis-3:P?election=nodes";
+
+      assertThatThrownBy(
+              () -> {
+                try (RedisFailoverClient client =
+                    RedisFailoverClient.builder()
+                        .uri(uri.replace("P", "" + port))
+                        .startTimeout(Duration.ofSeconds(4))
+                        .build()) {
+                  client.set("order", "paid");
+                }
+              })
+          .hasMessageNotContaining(stranger.address().toString());
+      assertThat(stranger.command("GET", "order")).isNull();
+    }
+
+    /** The third node is down, and an empty server has the second address of its name. */
+    private void copiesNothingToAStranger() {
+      RedisNode master = servers.start(new NodeAddress("127.39.1.1", port));
+      servers.start(new NodeAddress("127.39.1.2", port)).replicaOf(master);
+      RedisNode stranger = group.nodes().get(2);
+      stranger.promote();
+      int voter = servers.ports().any(RedisServers.LOOPBACK);
+
+      try (RedisFailoverClient client = client("listen=auto&monitors=127.0.0.1:" + voter)) {
+        client.set("order", "paid");
+        long before = stranger.calls("info");
+        eventually().until(() -> stranger.calls("info") > before + 5);
+
+        assertThat(client.topology().current().nodes())
+            .extracting(NodeView::address)
+            .doesNotContain(stranger.address());
+        assertThat(stranger.command("GET", "order")).isNull();
       }
     }
 

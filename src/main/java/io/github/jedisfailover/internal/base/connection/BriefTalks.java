@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -42,6 +43,15 @@ public final class BriefTalks implements AutoCloseable {
     return TlsLayer.isAskedFor(config)
         ? ask(new LinkSocket(name, config).pinnedUnlessMapped(ip), question)
         : ask(new NodeAddress(ip.getHostAddress(), name.port()), question);
+  }
+
+  /** Whether the application's mapper leads elsewhere than to this address, or fails. */
+  public boolean isMapped(NodeAddress node) {
+    try {
+      return !Dialer.target(node, config).equals(new HostAndPort(node.host(), node.port()));
+    } catch (RuntimeException e) {
+      return true;
+    }
   }
 
   private <T> T ask(LinkSocket socket, Function<Connection, T> question) {

@@ -10,7 +10,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,23 +44,6 @@ public final class Dialer {
     }
   }
 
-  private record Among(Supplier<List<NodeAddress>> nodes, @Nullable HostAndPortMapper mapper)
-      implements HostAndPortMapper {
-    @Override
-    public HostAndPort getHostAndPort(HostAndPort server) {
-      return mapper == null ? server : mapper.getHostAndPort(server);
-    }
-  }
-
-  /**
-   * Returns the configuration's address mapper, with the configured nodes that {@link OwnName}
-   * needs. A mapper carries them because each copy of a Jedis configuration keeps it.
-   */
-  public static HostAndPortMapper among(
-      Supplier<List<NodeAddress>> nodes, JedisClientConfig config) {
-    return new Among(nodes, config.getHostAndPortMapper());
-  }
-
   /** Returns the address to connect to, after the application's address mapping. */
   public static HostAndPort target(NodeAddress server, JedisClientConfig config) {
     HostAndPort announced = new HostAndPort(server.host(), server.port());
@@ -76,19 +58,10 @@ public final class Dialer {
    * @throws JedisConnectionException with one suppressed exception for each address
    */
   public static Socket connect(HostAndPort target, JedisClientConfig config, Sockets sockets) {
-    List<NodeAddress> nodes =
-        config.getHostAndPortMapper() instanceof Among among ? among.nodes().get() : List.of();
     JedisConnectionException failure =
         new JedisConnectionException("Failed to connect to " + target);
     try {
-      List<InetAddress> addresses =
-          new ArrayList<>(sockets.order(List.of(InetAddress.getAllByName(target.getHost()))));
-      // With TLS, the monitors learn a server's address from their connections to its name.
-      // Otherwise loopback stays first, because protected mode allows nothing else.
-      addresses.addAll(
-          TlsLayer.isAskedFor(config) ? 0 : addresses.size(),
-          OwnName.SYSTEM.networkAddresses(target.getHost(), addresses, nodes));
-      for (InetAddress address : addresses) {
+      for (InetAddress address : sockets.order(OwnName.addresses(target))) {
         InetSocketAddress server = new InetSocketAddress(address, target.getPort());
         Socket socket = null;
         try {

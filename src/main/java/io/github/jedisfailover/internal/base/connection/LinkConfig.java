@@ -2,8 +2,6 @@ package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
-import io.github.jedisfailover.topology.NodeAddress;
-import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLParameters;
@@ -26,7 +24,6 @@ public final class LinkConfig implements JedisClientConfig {
   private final String clientName;
   private final int connectMillis;
   private final int socketMillis;
-  private HostAndPortMapper mapper; // null for that of the user
 
   /** Timeouts in milliseconds. */
   public LinkConfig(
@@ -50,18 +47,6 @@ public final class LinkConfig implements JedisClientConfig {
   /** The TLS settings and the address mapper, without credentials and without a name. */
   public static LinkConfig anonymous(JedisClientConfig user, int timeoutMillis) {
     return new LinkConfig(user, new JedisClientConfig() {}, null, timeoutMillis, timeoutMillis);
-  }
-
-  /** Adds the configured nodes, as {@link Dialer#among} does. */
-  public static LinkConfig among(Supplier<List<NodeAddress>> nodes, JedisClientConfig user) {
-    LinkConfig config =
-        new LinkConfig(
-            user,
-            user.getClientName(),
-            user.getConnectionTimeoutMillis(),
-            user.getSocketTimeoutMillis());
-    config.mapper = Dialer.among(nodes, user);
-    return config;
   }
 
   /** As Sentinel names its connections: people find them in CLIENT LIST. */
@@ -150,7 +135,7 @@ public final class LinkConfig implements JedisClientConfig {
 
   @Override
   public HostAndPortMapper getHostAndPortMapper() {
-    return mapper == null ? user.getHostAndPortMapper() : mapper;
+    return user.getHostAndPortMapper();
   }
 
   @Override

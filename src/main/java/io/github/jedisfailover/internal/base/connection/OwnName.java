@@ -12,10 +12,13 @@ import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.HostAndPort;
 
 /**
  * Corrects the lookup of this host's own name. Debian resolves that name to 127.0.1.1, but the
@@ -34,18 +37,41 @@ public record OwnName(
   public static final OwnName SYSTEM =
       new OwnName(HostName.own().orElse("localhost"), OwnName::lookUp, OwnName::sourceFor);
 
+  private static final String DEBIAN = "127.0.1.1";
   private static final Pattern LOCALHOST = Pattern.compile("(?i)(.*[.-])?localhost[46]?(\\..*)?");
 
+  /** Like the JVM's cache of lookups, this applies to all connections of the process. */
+  private static final Map<HostAndPort, InetAddress> CONFIRMED = new ConcurrentHashMap<>();
+
+  /** Records the address at which a search has found the node with this host's own name. */
+  public static void confirm(NodeAddress name, InetAddress ip) {
+    CONFIRMED.put(new HostAndPort(name.host(), name.port()), ip);
+  }
+
+  /** Returns the addresses of a server; for the own name the confirmed one, while that exists. */
+  static List<InetAddress> addresses(HostAndPort server) throws IOException {
+    List<InetAddress> answer = List.of(InetAddress.getAllByName(server.getHost()));
+    InetAddress ip = CONFIRMED.get(server);
+    return ip != null
+            && !ip.isLoopbackAddress()
+            && answer.stream().allMatch(InetAddress::isLoopbackAddress)
+            && NetworkInterface.getByInetAddress(ip) != null
+        ? List.of(ip)
+        : answer;
+  }
+
   /**
-   * Returns the network addresses that come before the answer for a name. There are none unless the
-   * answer is the loopback address of this host's own name, and one of the nodes is remote. The
-   * answer remains a candidate, because the server may listen only there.
+   * Returns the network addresses that may stand for a name. There are none unless it is this
+   * host's own name, it resolves to loopback, and one of the nodes is remote. Another server can
+   * listen there, so they are only candidates.
    */
   public List<InetAddress> networkAddresses(
       String host, List<InetAddress> answer, Collection<NodeAddress> nodes) {
-    if (!answer.stream().allMatch(InetAddress::isLoopbackAddress)
+    if (answer.isEmpty()
+        || !answer.stream().allMatch(InetAddress::isLoopbackAddress)
         || IpText.isIp(host)
-        || LOCALHOST.matcher(host).matches()) {
+        || LOCALHOST.matcher(host).matches()
+        || !isOwn(host, answer)) {
       return List.of();
     }
     for (NodeAddress node : nodes) {
@@ -56,10 +82,23 @@ public record OwnName(
               .distinct()
               .toList();
       if (!sources.isEmpty()) {
-        return Collections.disjoint(answer, resolver.apply(name)) ? List.of() : sources;
+        return sources;
       }
     }
     return List.of();
+  }
+
+  /** An alias counts only on Debian's line, because tunnels and proxies share 127.0.0.1. */
+  private boolean isOwn(String host, List<InetAddress> answer) {
+    return host.equalsIgnoreCase(name)
+        || host.equalsIgnoreCase(shortForm(name))
+        || name.equalsIgnoreCase(shortForm(host))
+        || answer.stream().anyMatch(ip -> DEBIAN.equals(ip.getHostAddress()))
+            && !Collections.disjoint(answer, resolver.apply(name));
+  }
+
+  private static String shortForm(String host) {
+    return host.replaceFirst("\\..*", "");
   }
 
   private static List<InetAddress> lookUp(String host) {

@@ -4,7 +4,6 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
@@ -38,7 +37,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.JedisClientConfig;
 
 /** Serves one client's topology to Sentinel clients. Thread-safe. */
 @NullMarked
@@ -74,16 +72,20 @@ public final class SentinelPort implements AutoCloseable {
     String id = Entropy.id();
     threads = new DaemonThreads(group.get().clientName());
     views = new PortView(id, settings);
-    Supplier<JedisClientConfig> login =
-        () -> LinkConfig.among(group.get()::nodes, MonitorConfigs.login(group.get(), config));
     confirmation =
         new MasterConfirmation(
             threads.owner(),
             (master, process) ->
                 new MasterProbe(
-                    master, process, login.get(), settings.commandName("INFO"), source::admit),
+                    master,
+                    process,
+                    MonitorConfigs.login(group.get(), config),
+                    settings.commandName("INFO"),
+                    source::admit),
             this::mayWrite);
-    hidden = new HiddenReplicas(login, settings.commandName("INFO"));
+    hidden =
+        new HiddenReplicas(
+            () -> MonitorConfigs.login(group.get(), config), settings.commandName("INFO"));
     peerLookups =
         config.sentinelPortPeers().stream()
             .filter(peer -> !peer.equals(setup.address()))

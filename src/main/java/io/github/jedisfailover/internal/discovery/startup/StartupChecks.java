@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -53,16 +52,13 @@ public final class StartupChecks implements AutoCloseable {
     this.remote =
         source instanceof BuiltInSource builtIn ? builtIn.monitors() : RemoteMonitors.NONE;
     this.masterProblem = source instanceof BuiltInSource builtIn ? builtIn::trouble : master -> "";
-    this.nodeCheck =
-        new ServerCheck(
-            LinkConfig.among(config::nodes, config.clientConfig()),
-            config.clientName(),
-            failure -> permanent.test(failure, config.clientConfig()));
-    this.monitorCheck =
-        new ServerCheck(
-            remote.login(),
-            ProtocolText.OBSERVER_NAME,
-            failure -> permanent.test(failure, remote.login()));
+    this.nodeCheck = check(config.clientConfig(), config.clientName(), permanent);
+    this.monitorCheck = check(remote.login(), ProtocolText.OBSERVER_NAME, permanent);
+  }
+
+  private static ServerCheck check(
+      JedisClientConfig login, String name, BiPredicate<Throwable, JedisClientConfig> permanent) {
+    return new ServerCheck(login, name, failure -> permanent.test(failure, login));
   }
 
   /** Whether the client uses TLS and the node does not. */

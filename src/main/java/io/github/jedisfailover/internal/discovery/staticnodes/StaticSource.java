@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.discovery.staticnodes;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.PromoteOption;
-import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
@@ -54,8 +53,7 @@ public final class StaticSource implements BuiltInSource {
   public StaticSource(FailoverConfig group, MonotonicClock clock) {
     this.clock = clock;
     this.threads = new DaemonThreads(group.clientName());
-    this.orders =
-        new NodeOrders(LinkConfig.among(group::nodes, group.clientConfig()), "static", NODE_MILLIS);
+    this.orders = new NodeOrders(group.clientConfig(), "static", NODE_MILLIS);
     this.board = new StaticBoard(group.nodes());
   }
 

@@ -2,7 +2,10 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.OwnName;
+import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -13,26 +16,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Tries the addresses of a host name until one has answered. Each search has its own thread, so an
- * address that drops packets delays neither the lookups nor the other names.
+ * Tries the addresses of a host name until one has answered. A name leaves its first address only
+ * on evidence that the other one leads to the node. Each search has its own thread, so an address
+ * that drops packets does not delay the other names.
  */
 @NullMarked
-final class AddressSearch implements AutoCloseable {
+public final class AddressSearch implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 1_000;
 
   private final SeedNames names;
   private final String masterName;
   private final DaemonThreads threads;
   private final BriefTalks talks;
+  private final UnaryOperator<String> commands;
+  private final Set<NodeAddress> awaited = ConcurrentHashMap.newKeySet();
   private final boolean readsRegisters;
   private final Map<NodeAddress, Thread> running = new ConcurrentHashMap<>();
 
@@ -40,25 +49,61 @@ final class AddressSearch implements AutoCloseable {
       SeedNames names,
       String masterName,
       JedisClientConfig login,
+      UnaryOperator<String> commands,
       boolean readsRegisters,
       DaemonThreads threads) {
     this.names = names;
     this.masterName = masterName;
     this.threads = threads;
+    this.commands = commands;
     this.readsRegisters = readsRegisters;
     talks = new BriefTalks(new LinkConfig(login, null, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
   }
 
-  /** Starts a search for each name that needs one and has none. */
-  void start() {
+  /** Searches once, and returns the names that leave their first address, with the new one. */
+  public static Map<NodeAddress, NodeAddress> once(
+      List<NodeAddress> nodes, JedisClientConfig login) {
+    SeedNames names = new SeedNames(nodes, TlsLayer.isAskedFor(login), OwnName.SYSTEM);
+    names.lookUp();
+    try (DaemonThreads threads = new DaemonThreads("search");
+        AddressSearch search = new AddressSearch(names, "", login, c -> c, true, threads)) {
+      search.start();
+      search.await();
+    }
+    return names.moves();
+  }
+
+  SeedNames names() {
+    return names;
+  }
+
+  /**
+   * Starts a search for each name that needs one and has none. It waits for the first search for
+   * this host's own name, because a leader must not record the loopback address meanwhile.
+   *
+   * @return whether it has waited, which outdates the last lookup
+   */
+  boolean start() {
     running.values().removeIf(thread -> !thread.isAlive());
+    boolean waited = false;
     try {
-      for (NodeAddress name : names.unanswered()) {
+      List<NodeAddress> open = names.unanswered();
+      for (NodeAddress name : open) {
         running.computeIfAbsent(name, n -> threads.start("addresses-" + n, () -> search(n)));
+      }
+      for (NodeAddress name : open) {
+        Thread thread = running.get(name);
+        if (thread != null && !names.network(name).isEmpty() && awaited.add(name)) {
+          thread.join(3L * TIMEOUT_MILLIS);
+          waited = true;
+        }
       }
     } catch (IllegalStateException e) {
       // The monitor has been closed.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+    return waited;
   }
 
   /** Waits for the searches in progress, whose steps all have timeouts. */
@@ -74,57 +119,128 @@ final class AddressSearch implements AutoCloseable {
 
   private void search(NodeAddress name) {
     List<InetAddress> addresses = names.candidates(name);
+    List<InetAddress> network = names.network(name);
+    if (network.isEmpty()) {
+      firstOf(name, addresses).ifPresent(ip -> names.answered(name, ip));
+      return;
+    }
+    addresses.stream()
+        .filter(InetAddress::isLoopbackAddress)
+        .findFirst()
+        .flatMap(loopback -> ofOwnName(name, loopback, network))
+        .ifPresent(
+            ip -> {
+              OwnName.confirm(name, ip);
+              names.answered(name, ip);
+            });
+  }
+
+  private Optional<InetAddress> firstOf(NodeAddress name, List<InetAddress> addresses) {
     InetAddress inUse = addresses.get(0);
+    if (ask(name, inUse).answered()) {
+      return Optional.of(inUse);
+    }
+    // The server may have started after the first attempt, and listen on both addresses.
+    return addresses.stream()
+        .skip(1)
+        .filter(ip -> ask(name, ip).server().filter(server -> isNode(name, server)).isPresent())
+        .findFirst()
+        .map(ip -> ask(name, inUse).answered() ? inUse : ip);
+  }
+
+  private Optional<InetAddress> ofOwnName(
+      NodeAddress name, InetAddress loopback, List<InetAddress> network) {
+    if (talks.isMapped(name) || talks.isMapped(at(name, loopback))) {
+      return Optional.of(loopback);
+    }
+    Reply local = ask(name, loopback);
+    for (InetAddress ip : network) {
+      Optional<NodeReport> server = ask(name, ip).server();
+      boolean same =
+          server.isPresent()
+              && server.map(NodeReport::runId).equals(local.server().map(NodeReport::runId));
+      if (same
+          || local.refused()
+              && server
+                  .map(other -> isNode(name, other))
+                  .orElseGet(
+                      () -> names.record().filter(r -> r.hasNodeAt(at(name, ip))).isPresent())) {
+        return Optional.of(ip);
+      }
+    }
+    return Optional.of(loopback).filter(any -> local.answered());
+  }
+
+  /**
+   * A monitor has no record as long as it reaches no node. It then trusts the record at another
+   * name's address in use, or that of a majority. Only a group whose names have all answered is
+   * known to have none.
+   */
+  private boolean isNode(NodeAddress name, NodeReport server) {
+    if (names.isTaken(name, server.address())) {
+      return false;
+    }
+    List<NodeAddress> seeds = names.configured();
+    List<NodeReport> inUse = new ArrayList<>();
+    List<NodeReport> all = new ArrayList<>(List.of(server));
+    for (NodeAddress other : seeds) {
+      if (!other.equals(name) && names.record().isEmpty()) {
+        read(other, inUse, all);
+      }
+    }
+    return names
+        .record()
+        .or(() -> AddressChoice.among(inUse, masterName, 1))
+        .or(() -> AddressChoice.among(all, masterName, Math.max(2, seeds.size() / 2 + 1)))
+        .map(record -> record.accepts(name, server))
+        .orElseGet(() -> all.size() == seeds.size() && AddressChoice.areOneNewGroup(all));
+  }
+
+  private void read(NodeAddress name, List<NodeReport> inUse, List<NodeReport> all) {
+    List<InetAddress> addresses = names.candidates(name);
     for (InetAddress ip : addresses) {
-      Optional<NodeReport> server = ask(name, ip);
-      if (server.isPresent() && ip.equals(inUse)) {
-        names.answered(name, ip);
-        return;
-      } else if (server.isPresent() && (names.isFallback(name, ip) || mayUse(name, server.get()))) {
-        // The server may have started after the first attempt, and listen on both addresses.
-        names.answered(name, ask(name, inUse).isPresent() ? inUse : ip);
+      Reply reply = ask(name, ip);
+      if (reply.answered()) {
+        reply.server().filter(any -> ip.equals(addresses.get(0))).ifPresent(inUse::add);
+        reply.server().ifPresent(all::add);
         return;
       }
     }
   }
 
-  private boolean mayUse(NodeAddress name, NodeReport server) {
-    return !names.isTaken(name, server.address())
-        && names.record().or(this::readRecord).map(r -> r.accepts(name, server)).orElse(true);
-  }
+  /**
+   * @param answered also true for an error reply
+   */
+  private record Reply(Optional<NodeReport> server, boolean answered, boolean refused) {}
 
-  /** The monitor has no record as long as it reaches no node. */
-  private Optional<AddressChoice> readRecord() {
-    List<NodeReport> servers = new ArrayList<>();
-    for (NodeAddress name : readsRegisters ? names.configured() : List.<NodeAddress>of()) {
-      names.candidates(name).stream()
-          .flatMap(ip -> ask(name, ip).stream())
-          .findFirst()
-          .ifPresent(servers::add);
-    }
-    return names.record().or(() -> AddressChoice.among(servers, masterName));
-  }
-
-  private Optional<NodeReport> ask(NodeAddress name, InetAddress ip) {
-    NodeAddress address = new NodeAddress(ip.getHostAddress(), name.port());
+  private Reply ask(NodeAddress name, InetAddress ip) {
     try {
-      return talks.askAt(name, ip, connection -> report(address, connection));
+      return new Reply(talks.askAt(name, ip, c -> report(at(name, ip), c)), true, false);
     } catch (JedisException e) {
-      return Optional.empty();
+      return new Reply(
+          Optional.empty(), e instanceof JedisDataException, Dialer.hasCause(e, Dialer::isRefusal));
     }
+  }
+
+  private static NodeAddress at(NodeAddress name, InetAddress ip) {
+    return new NodeAddress(ip.getHostAddress(), name.port());
   }
 
   private Optional<NodeReport> report(NodeAddress address, Connection connection) {
-    String info = Connections.ask(connection, Command.INFO);
+    String info = Connections.ask(connection, command("INFO"));
     try {
       if (readsRegisters) {
-        Object register = Connections.reply(connection, Command.CONFIG, "GET", Register.SETTING);
+        Object register = Connections.reply(connection, command("CONFIG"), "GET", Register.SETTING);
         return NodeReport.of(address, info, Connections.texts(register));
       }
     } catch (JedisDataException e) {
-      // The run ID may suffice.
+      // INFO may suffice.
     }
     return NodeReport.ofInfo(address, info);
+  }
+
+  private ProtocolCommand command(String name) {
+    return () -> SafeEncoder.encode(commands.apply(name));
   }
 
   @Override

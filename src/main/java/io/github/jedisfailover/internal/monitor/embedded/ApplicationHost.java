@@ -217,7 +217,9 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
           seeds.add(name, names);
         };
     groups.named(name, names);
-    AddressSearch search = new AddressSearch(names, name, group.clientConfig(), false, threads);
+    AddressSearch search =
+        new AddressSearch(
+            names, name, group.clientConfig(), masterSettings::commandName, false, threads);
     seeds.add(search);
     Optional<PersistentState.Group> known = stored.group(name);
     if (known.isPresent()) {
@@ -225,7 +227,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
       found.accept(known.get().master(), names.lookUp(), true);
       return;
     }
-    LinkConfig connection = SeedScan.connection(groups.clientConfig(name), myId());
+    LinkConfig connection = SeedScan.connection(group.clientConfig(), myId());
     OtherVoters others = new OtherVoters(setup.config(), me(), myId());
     SeedScan scan =
         new SeedScan(threads, setup.clock(), name, names, search, connection, others, found);

@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.KeepAlive;
-import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
@@ -101,11 +100,16 @@ public final class ElectionRuntime implements AutoCloseable {
     reports = new EventReports(group.clientName(), events, clock);
     names = new SeedNames(group);
     JedisClientConfig login = MonitorConfigs.login(group, config);
-    watch.add(new AddressSearch(names, group.masterName(), login, config.mayLead(), threads));
+    watch.add(
+        new AddressSearch(
+            names,
+            group.masterName(),
+            login,
+            command -> settings.commandName(command),
+            config.mayLead(),
+            threads));
     LinkAccess access =
-        LinkAccess.ofApplication(
-            LinkConfig.among(names::configured, login),
-            (command, any) -> settings.commandName(command));
+        LinkAccess.ofApplication(login, (command, any) -> settings.commandName(command));
     links =
         new ElectionLinks(
             threads,

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,28 +27,31 @@ final class SeedNames {
 
   private final boolean tls;
   private final OwnName own;
-  private final Map<String, String> found = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, String> found = new ConcurrentHashMap<>();
   private final Set<String> unresolved = ConcurrentHashMap.newKeySet();
 
   /** The last answer for each name. */
-  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, Answer> answers = new ConcurrentHashMap<>();
 
-  /** The address that each name keeps, because it has answered or has been the only one. */
-  private final Map<String, String> settled = new ConcurrentHashMap<>();
+  /** The address with which the seeds of each host begin. */
+  private final Map<String, String> first = new ConcurrentHashMap<>();
 
-  /** For each name, the addresses that were once used for it, and whether it has them now. */
-  private final Map<String, Map<String, Boolean>> used = new ConcurrentHashMap<>();
+  /** The address that each seed keeps, because it has answered or has been the only one. */
+  private final Map<NodeAddress, String> settled = new ConcurrentHashMap<>();
+
+  /** For each seed, the addresses that were once used for it, and whether it has them now. */
+  private final Map<NodeAddress, Map<String, Boolean>> used = new ConcurrentHashMap<>();
 
   private final AtomicReference<List<NodeAddress>> given = new AtomicReference<>();
 
   private volatile AddressChoice record; // null while the monitor has none
 
   /**
-   * @param network the addresses that correct the lookup of this host's own name
+   * @param network the further candidates for this host's own name
    */
   private record Answer(List<InetAddress> network, List<InetAddress> resolved) {
     List<InetAddress> all() {
-      return Stream.concat(network.stream(), resolved.stream()).distinct().toList();
+      return Stream.concat(resolved.stream(), network.stream()).distinct().toList();
     }
 
     /** A correction depends on another node's name, and must not change because that has failed. */
@@ -66,8 +68,12 @@ final class SeedNames {
   }
 
   SeedNames(FailoverConfig group, OwnName own) {
-    tls = TlsLayer.isAskedFor(group.clientConfig());
-    given.set(group.nodes());
+    this(group.nodes(), TlsLayer.isAskedFor(group.clientConfig()), own);
+  }
+
+  SeedNames(List<NodeAddress> seeds, boolean tls, OwnName own) {
+    this.tls = tls;
+    given.set(seeds);
     this.own = own;
   }
 
@@ -95,7 +101,7 @@ final class SeedNames {
 
   /** A name for several servers omits one while it is down, and has its address again later. */
   private Stream<NodeAddress> returned(NodeAddress seed) {
-    return used.getOrDefault(seed.host(), Map.of()).entrySet().stream()
+    return used.getOrDefault(seed, Map.of()).entrySet().stream()
         .filter(address -> address.getValue() && !tls)
         .map(address -> new NodeAddress(address.getKey(), seed.port()));
   }
@@ -105,8 +111,8 @@ final class SeedNames {
     return seeds.contains(told)
         ? told
         : seeds.stream()
-            .filter(seed -> found.containsKey(seed.host()))
-            .filter(seed -> told.equals(new NodeAddress(found.get(seed.host()), seed.port())))
+            .filter(seed -> found.containsKey(seed))
+            .filter(seed -> told.equals(new NodeAddress(found.get(seed), seed.port())))
             .findFirst()
             .orElse(told);
   }
@@ -114,8 +120,11 @@ final class SeedNames {
   /** The address behind each name, as it was found last. */
   Map<String, String> found() {
     // A removed name would otherwise count as configured when another node receives its address.
-    Map<String, String> listed = new HashMap<>(found);
-    listed.keySet().retainAll(given.get().stream().map(NodeAddress::host).toList());
+    Map<String, String> listed = new HashMap<>();
+    given.get().stream()
+        .filter(found::containsKey)
+        .sorted(Comparator.comparing(seed -> !settled.containsKey(seed)))
+        .forEach(seed -> listed.putIfAbsent(seed.host(), found.get(seed)));
     return Map.copyOf(listed);
   }
 
@@ -123,7 +132,7 @@ final class SeedNames {
   Map<NodeAddress, NodeAddress> resolved() {
     Map<NodeAddress, NodeAddress> addresses = new HashMap<>();
     for (NodeAddress seed : given.get()) {
-      String ip = found.get(seed.host());
+      String ip = found.get(seed);
       if (!tls && ip != null && !unresolved.contains(seed.host())) {
         addresses.put(seed, new NodeAddress(ip, seed.port()));
       }
@@ -145,84 +154,89 @@ final class SeedNames {
     List<InetAddress> now = own.resolver().apply(host);
     if (now.isEmpty()) {
       unresolved.add(host);
-      log.debug("{} cannot be resolved, it is {} as before", host, found.get(host));
+      found.computeIfAbsent(seed, any -> first.get(host));
+      log.debug("{} cannot be resolved, it is {} as before", host, found.get(seed));
     } else {
       choose(seed, new Answer(own.networkAddresses(host, now, given.get()), now));
       unresolved.remove(host);
     }
-    return Optional.ofNullable(found.get(host));
+    return Optional.ofNullable(found.get(seed));
   }
 
+  /** Each port of a host decides for itself, because its servers can listen on other addresses. */
   private void choose(NodeAddress seed, Answer answer) {
-    String host = seed.host();
-    Answer last = answers.getOrDefault(host, answer);
+    Answer last = answers.getOrDefault(seed, answer);
     Answer next = last.outlasts(answer) ? last : answer;
-    answers.put(host, next);
+    answers.put(seed, next);
     List<String> now = next.all().stream().map(InetAddress::getHostAddress).toList();
-    boolean corrected = !next.network().isEmpty();
-    if (!now.contains(found.getOrDefault(host, "")) || corrected && last.network().isEmpty()) {
+    String usual =
+        first.compute(seed.host(), (any, ip) -> ip != null && now.contains(ip) ? ip : now.get(0));
+    if (!now.contains(found.getOrDefault(seed, ""))) {
       Optional<String> recorded = record().flatMap(r -> r.addressOf(seed)).map(NodeAddress::host);
-      found.put(host, recorded.filter(ip -> !corrected && now.contains(ip)).orElse(now.get(0)));
-      settled.remove(host);
-      used.computeIfPresent(host, (any, before) -> corrected ? null : before);
+      found.put(seed, recorded.filter(now::contains).orElse(usual));
+      settled.remove(seed);
     }
     if (now.size() == 1) {
-      settled.put(host, now.get(0));
+      settled.put(seed, usual);
+    } else if (last.network().isEmpty() && !next.network().isEmpty()) {
+      settled.remove(seed);
     }
-    Map<String, Boolean> addresses = used.computeIfAbsent(host, h -> new ConcurrentHashMap<>());
-    String answered = settled.computeIfPresent(host, (any, ip) -> now.contains(ip) ? ip : null);
+    Map<String, Boolean> addresses = used.computeIfAbsent(seed, h -> new ConcurrentHashMap<>());
+    String answered = settled.computeIfPresent(seed, (any, ip) -> now.contains(ip) ? ip : null);
     if (answered != null) {
-      addresses.remove(found.put(host, answered));
+      addresses.remove(found.put(seed, answered));
     }
-    addresses.put(found.get(host), true);
+    addresses.put(found.get(seed), true);
     addresses.replaceAll((ip, resolves) -> now.contains(ip));
   }
 
   /** The names with several addresses, of which none has answered yet. */
   List<NodeAddress> unanswered() {
     return given.get().stream()
-        .filter(seed -> found.containsKey(seed.host()) && !settled.containsKey(seed.host()))
+        .filter(seed -> answers.containsKey(seed) && !settled.containsKey(seed))
         .toList();
   }
 
-  /** The addresses of a seed, with the one in use first. */
+  /** The addresses of a seed: the one in use first, and only that once it has answered. */
   List<InetAddress> candidates(NodeAddress seed) {
-    Answer answer = answers.get(seed.host());
-    String inUse = found.get(seed.host());
+    Answer answer = answers.get(seed);
+    String inUse = settled.getOrDefault(seed, found.get(seed));
     return answer == null
         ? own.resolver().apply(seed.host())
         : answer.all().stream()
             .sorted(Comparator.comparing(ip -> !ip.getHostAddress().equals(inUse)))
+            .limit(settled.containsKey(seed) ? 1 : Long.MAX_VALUE)
             .toList();
   }
 
-  /** Whether this is the loopback address of this host's own name, which needs no evidence. */
-  boolean isFallback(NodeAddress seed, InetAddress ip) {
-    return ip.isLoopbackAddress() && !answers.get(seed.host()).network().isEmpty();
+  /** The network addresses among the candidates, if the seed has this host's own name. */
+  List<InetAddress> network(NodeAddress seed) {
+    return answers.containsKey(seed) ? answers.get(seed).network() : List.of();
   }
 
   /** Whether another seed uses this address. */
   boolean isTaken(NodeAddress seed, NodeAddress address) {
     return given.get().stream()
-        .filter(other -> !other.equals(seed) && other.port() == address.port())
-        .map(other -> new NodeAddress(found.getOrDefault(other.host(), other.host()), other.port()))
+        .filter(other -> !other.equals(seed))
+        .map(other -> new NodeAddress(found.getOrDefault(other, other.host()), other.port()))
         .anyMatch(address::equals);
   }
 
   /** The name keeps this address from the next lookup on, as long as it resolves to it. */
   void answered(NodeAddress seed, InetAddress ip) {
-    settled.putIfAbsent(seed.host(), ip.getHostAddress());
+    settled.putIfAbsent(seed, ip.getHostAddress());
   }
 
-  /** Whether the next lookup gives a name the address that has answered. */
-  boolean hasNewAddress() {
-    return given.get().stream()
-        .map(NodeAddress::host)
-        .anyMatch(
-            host ->
-                !unresolved.contains(host)
-                    && !Objects.equals(
-                        found.get(host), settled.getOrDefault(host, found.get(host))));
+  /** The names to which the next lookup gives another address, with that address. */
+  Map<NodeAddress, NodeAddress> moves() {
+    Map<NodeAddress, NodeAddress> moves = new HashMap<>();
+    for (NodeAddress seed : given.get()) {
+      String ip = settled.get(seed);
+      if (ip != null && !ip.equals(found.get(seed)) && !unresolved.contains(seed.host())) {
+        moves.put(seed, new NodeAddress(ip, seed.port()));
+      }
+    }
+    return moves;
   }
 
   void use(AddressChoice latest) {

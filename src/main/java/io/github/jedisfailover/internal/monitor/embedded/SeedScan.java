@@ -81,7 +81,9 @@ final class SeedScan implements Runnable {
   public void run() {
     while (!closed) {
       List<NodeAddress> seeds = names.lookUp();
-      search.start();
+      if (search.start()) {
+        continue;
+      }
       Map<NodeAddress, String> failures = new ConcurrentHashMap<>();
       Map<NodeAddress, InfoReport> answers = askAll(seeds, failures);
       if (!failures.isEmpty() && hasOtherAddress()) {
@@ -112,7 +114,7 @@ final class SeedScan implements Runnable {
   /** The core must not begin with an address that a name is about to leave. */
   private boolean hasOtherAddress() {
     search.await();
-    return names.hasNewAddress();
+    return !names.moves().isEmpty();
   }
 
   private String ofGroup() {

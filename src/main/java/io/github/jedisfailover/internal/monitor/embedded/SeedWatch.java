@@ -2,10 +2,10 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +19,7 @@ final class SeedWatch implements Runnable {
 
   private final Consumer<CoreInput> core;
   private final Map<String, SeedNames> groups = new ConcurrentHashMap<>();
-  private final List<AddressSearch> searches = new CopyOnWriteArrayList<>();
+  private final Map<SeedNames, AddressSearch> searches = new ConcurrentHashMap<>();
   private final Map<String, CoreInput.Seeds> reportedSeeds = new ConcurrentHashMap<>();
   private final Map<String, String> reportedAddresses = new ConcurrentHashMap<>();
 
@@ -34,12 +34,12 @@ final class SeedWatch implements Runnable {
 
   /** Repeats this search after each lookup. */
   void add(AddressSearch search) {
-    searches.add(search);
+    searches.put(search.names(), search);
   }
 
   /** Aborts the searches. */
   void close() {
-    searches.forEach(AddressSearch::close);
+    searches.values().forEach(AddressSearch::close);
   }
 
   /** Makes the next lookup report its results even if they are unchanged. */
@@ -53,12 +53,16 @@ final class SeedWatch implements Runnable {
     reportAgain(); // A failure may have lost a report.
     do {
       groups.forEach(this::resolve);
-      searches.forEach(AddressSearch::start);
     } while (DaemonThreads.pause(PERIOD_MILLIS));
   }
 
   void resolve(String masterName, SeedNames names) {
-    CoreInput.Seeds seeds = new CoreInput.Seeds(masterName, names.lookUp(), names.resolved());
+    List<NodeAddress> addresses = names.lookUp();
+    AddressSearch search = searches.get(names);
+    if (search != null && search.start()) {
+      addresses = names.lookUp();
+    }
+    CoreInput.Seeds seeds = new CoreInput.Seeds(masterName, addresses, names.resolved());
     reportResolved(names);
     if (!seeds.equals(reportedSeeds.put(masterName, seeds))) {
       core.accept(seeds);

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -39,8 +38,7 @@ final class WatchedGroups implements AutoCloseable {
 
   /** How the application connects to the nodes of a group that was added. */
   JedisClientConfig clientConfig(String masterName) {
-    FailoverConfig config = groups.get(masterName).config();
-    return LinkConfig.among(config::nodes, config.clientConfig());
+    return groups.get(masterName).config().clientConfig();
   }
 
   /** Looks for a master on a thread of its own; ends with {@link #close()}. */

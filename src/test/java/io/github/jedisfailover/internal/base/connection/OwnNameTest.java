@@ -16,13 +16,24 @@ class OwnNameTest {
   private static final InetAddress NETWORK = ip("10.0.0.1");
   private static final Map<String, String> HOSTS =
       Map.of(
-          "own", "127.0.1.1",
-          "alias", "127.0.1.1",
-          "localhost", "127.0.1.1",
-          "127.0.1.1", "127.0.1.1",
-          "tunnel", "127.0.0.1",
-          "interface", "10.0.0.1",
-          "remote", "10.0.0.2");
+          "own",
+          "127.0.1.1",
+          "alias",
+          "127.0.1.1",
+          "localhost",
+          "127.0.1.1",
+          "127.0.1.1",
+          "127.0.1.1",
+          "tunnel",
+          "127.0.0.1",
+          "box",
+          "127.0.0.1",
+          "box.example",
+          "127.0.0.1",
+          "interface",
+          "10.0.0.1",
+          "remote",
+          "10.0.0.2");
 
   private static InetAddress ip(String text) {
     return new InetSocketAddress(text, 1).getAddress();
@@ -30,6 +41,15 @@ class OwnNameTest {
 
   private static List<InetAddress> lookUp(String host) {
     return Stream.ofNullable(HOSTS.get(host)).map(OwnNameTest::ip).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"box, true", "box.example, true", "tunnel, false"})
+  void aNameIsNotTheOwnNameBecauseItSharesLocalhostsAddress(String host, boolean own) {
+    OwnName box = new OwnName("box", OwnNameTest::lookUp, server -> Optional.of(NETWORK));
+
+    assertThat(box.networkAddresses(host, lookUp(host), List.of(new NodeAddress("remote", 1))))
+        .hasSize(own ? 1 : 0);
   }
 
   @ParameterizedTest(name = "{0} beside {1}: {2}")

@@ -161,6 +161,8 @@ class SeedWatchTest {
     assertThat(names.found()).containsEntry("redis1", "127.0.1.1");
 
     nameServer.put("redis2", List.of("10.0.0.2"));
+    updates(names);
+    names.answered(new NodeAddress("redis1", 1), ip("10.0.0.1"));
     assertThat(names.lookUp()).extracting(NodeAddress::host).doesNotContain("127.0.1.1");
 
     nameServer.remove("redis2");
@@ -169,17 +171,18 @@ class SeedWatchTest {
   }
 
   @Test
-  void theOwnNameReturnsToLoopbackIfItsServerAnswersOnlyThere() {
+  void theOwnNameStaysOnLoopbackUntilTheNodeAtItsPortIsFoundElsewhere() {
     NodeAddress name = new NodeAddress("redis1", 1);
     nameServer.put("redis1", List.of("127.0.1.1"));
     SeedNames names = names(false);
-    updates(names);
-    assertThat(names.candidates(name)).containsExactly(ip("10.0.0.1"), ip("127.0.1.1"));
+    names.add(new NodeAddress("redis1", 9));
+    assertThat(names.lookUp()).contains(new NodeAddress("127.0.1.1", 1));
 
-    names.answered(name, ip("127.0.1.1"));
-    updates(names);
+    names.answered(name, ip("10.0.0.1"));
 
-    assertThat(names.found()).containsEntry("redis1", "127.0.1.1");
+    assertThat(names.lookUp())
+        .contains(new NodeAddress("10.0.0.1", 1), new NodeAddress("127.0.1.1", 9))
+        .doesNotContain(new NodeAddress("10.0.0.1", 9));
   }
 
   @Test

@@ -54,7 +54,6 @@ public final class Collector implements AutoCloseable {
   private final BriefTalks monitorTalks;
   private final BriefTalks anonymousTalks;
   private final BriefTalks electionTalks;
-  private final BriefTalks addressTalks;
   private final HostLookup lookup = new HostLookup();
   private final @Nullable NodeAddress forced;
   private RecordedNodes located = RecordedNodes.NONE;
@@ -70,16 +69,10 @@ public final class Collector implements AutoCloseable {
   public Collector(DeploymentAccess target, @Nullable NodeAddress forced) {
     this.target = target;
     this.forced = forced;
-    this.nodeTalks = new BriefTalks(config(amongNodes(target.nodeLogin())));
-    this.addressTalks = new BriefTalks(config(target.nodeLogin()));
+    this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
     this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
     this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
-    this.electionTalks = new BriefTalks(config(amongNodes(target.electionLogin())));
-  }
-
-  /** Returns the login with the nodes that were found so far, which this host's own name needs. */
-  public JedisClientConfig amongNodes(JedisClientConfig login) {
-    return LinkConfig.among(lookup::nodes, login);
+    this.electionTalks = new BriefTalks(config(target.electionLogin()));
   }
 
   HostLookup lookup() {
@@ -176,7 +169,7 @@ public final class Collector implements AutoCloseable {
     known.stream()
         .filter(a -> !first.contains(a) && !a.equals(NodeFacts.NOBODY))
         .forEach(first::add);
-    lookup.add(first);
+    lookup.add(first).move(target.nodes(), config(target.nodeLogin()));
     Map<NodeAddress, NodeFacts> nodes =
         rounds(
             first,
@@ -187,6 +180,7 @@ public final class Collector implements AutoCloseable {
               lookup.add(named);
               return named.stream();
             });
+    lookup.moveOwnName(config(target.nodeLogin()));
     ElectionSurvey survey =
         settingsToo || monitors.isEmpty()
             ? election(nodes, settingsToo)
@@ -245,7 +239,7 @@ public final class Collector implements AutoCloseable {
   /** Returns the group's address for a node that the operator has given by name or by address. */
   public static NodeAddress identify(Facts facts, NodeAddress given) {
     List<NodeAddress> nodes = facts.nodes().stream().map(NodeFacts::address).toList();
-    HostLookup names = new HostLookup().add(nodes);
+    HostLookup names = new HostLookup();
     return facts.aliases().containsKey(given)
         ? facts.identify(given)
         : nodes.stream().filter(node -> names.isSame(given, node)).findFirst().orElse(given);
@@ -365,7 +359,7 @@ public final class Collector implements AutoCloseable {
 
   private Optional<String> runId(NodeAddress name, InetAddress ip) {
     try {
-      String info = addressTalks.askAt(name, ip, c -> Connections.ask(c, Command.INFO, "server"));
+      String info = nodeTalks.askAt(name, ip, c -> Connections.ask(c, Command.INFO, "server"));
       return Optional.of(NodeInfo.parse(info).runId());
     } catch (JedisException e) {
       return Optional.empty();
@@ -428,7 +422,6 @@ public final class Collector implements AutoCloseable {
   @Override
   public void close() {
     nodeTalks.close();
-    addressTalks.close();
     monitorTalks.close();
     anonymousTalks.close();
     electionTalks.close();

@@ -1,11 +1,12 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.OwnName;
+import io.github.jedisfailover.internal.base.text.IpText;
+import io.github.jedisfailover.internal.monitor.embedded.AddressSearch;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.JedisClientConfig;
 
 /** Resolves the host names of nodes on the host where the command runs. Thread-safe. */
 @NullMarked
@@ -30,8 +32,26 @@ final class HostLookup {
     return this;
   }
 
-  List<NodeAddress> nodes() {
-    return List.copyOf(nodes);
+  /** Lets these names leave their first address on the evidence that a monitor needs. */
+  void move(List<NodeAddress> names, JedisClientConfig login) {
+    if (!names.stream().allMatch(name -> answered.containsKey(name) || IpText.isIp(name.host()))) {
+      answered.putAll(AddressSearch.once(names, login));
+    }
+  }
+
+  /** Repeats the search for this host's own name, which needs a remote node to be known. */
+  void moveOwnName(JedisClientConfig login) {
+    if (nodes.stream().anyMatch(node -> !answered.containsKey(node) && isOwn(node))) {
+      move(List.copyOf(nodes), login);
+    }
+  }
+
+  private boolean isOwn(NodeAddress node) {
+    return !OwnName.SYSTEM.networkAddresses(node.host(), answer(node), nodes).isEmpty();
+  }
+
+  private static List<InetAddress> answer(NodeAddress node) {
+    return OwnName.SYSTEM.resolver().apply(node.host());
   }
 
   /**
@@ -40,17 +60,10 @@ final class HostLookup {
    * answered counts.
    */
   private List<NodeAddress> addresses(NodeAddress node) {
-    List<InetAddress> answer = OwnName.SYSTEM.resolver().apply(node.host());
-    boolean oneHost = isOneHost(answer);
-    return corrected(node, answer).stream()
-        .map(ip -> at(node, ip))
-        .filter(address -> oneHost || address.equals(answered.get(node)))
+    List<InetAddress> answer = answer(node);
+    Stream<InetAddress> usual = isOneHost(answer) ? answer.stream() : Stream.empty();
+    return Stream.concat(Stream.ofNullable(answered.get(node)), usual.map(ip -> at(node, ip)))
         .toList();
-  }
-
-  private List<InetAddress> corrected(NodeAddress node, List<InetAddress> answer) {
-    List<InetAddress> network = OwnName.SYSTEM.networkAddresses(node.host(), answer, nodes);
-    return Stream.concat(network.stream(), answer.stream()).distinct().toList();
   }
 
   private static boolean isOneHost(List<InetAddress> answer) {
@@ -63,41 +76,37 @@ final class HostLookup {
   }
 
   /**
-   * Finds the address at which a name has answered, if it has several.
+   * Lets a name with several addresses stand for the first, if no other server answers at the rest.
    *
    * @param runId asks the server at one address; empty if that does not answer
    */
   void search(NodeAddress name, Function<InetAddress, Optional<String>> runId) {
-    List<InetAddress> answer = OwnName.SYSTEM.resolver().apply(name.host());
-    List<InetAddress> all = corrected(name, answer);
-    if (all.size() > 1 && !answered.containsKey(name)) {
-      Map<String, NodeAddress> servers = new LinkedHashMap<>();
-      for (InetAddress ip : all) {
-        if (servers.isEmpty() || !isOneHost(answer)) {
-          runId.apply(ip).ifPresent(id -> servers.putIfAbsent(id, at(name, ip)));
-        }
-      }
-      if (servers.size() == 1) {
-        answered.put(name, servers.values().iterator().next());
-      }
+    List<InetAddress> all = answer(name);
+    if (!isOneHost(all) && !answered.containsKey(name)) {
+      runId
+          .apply(all.get(0))
+          .filter(
+              id ->
+                  all.stream().skip(1).flatMap(ip -> runId.apply(ip).stream()).allMatch(id::equals))
+          .ifPresent(id -> answered.put(name, at(name, all.get(0))));
     }
   }
 
   /** Returns the address that a monitor would use for this name. */
   Optional<NodeAddress> address(NodeAddress node) {
-    List<NodeAddress> all = addresses(node);
-    return Optional.ofNullable(answered.get(node))
-        .filter(all::contains)
-        .or(() -> all.stream().findFirst());
+    return addresses(node).stream().findFirst();
   }
 
-  /** Returns the address with which a monitor begins, before any has answered. */
+  /**
+   * Returns the address with which a monitor begins; it awaits only the search for the own name.
+   */
   Optional<NodeAddress> first(NodeAddress node) {
-    List<InetAddress> answer = OwnName.SYSTEM.resolver().apply(node.host());
-    return corrected(node, answer).stream()
-        .findFirst()
-        .filter(any -> isOneHost(answer) || answered.containsKey(node))
-        .map(ip -> at(node, ip));
+    return address(node)
+        .flatMap(
+            chosen ->
+                isOwn(node)
+                    ? Optional.of(chosen)
+                    : answer(node).stream().findFirst().map(ip -> at(node, ip)));
   }
 
   boolean isSame(NodeAddress one, NodeAddress other) {

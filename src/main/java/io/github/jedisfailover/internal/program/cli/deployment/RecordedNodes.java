@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
-import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
 import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -76,12 +75,6 @@ final class RecordedNodes {
     Set<NodeAddress> candidates = new HashSet<>(recorded);
     candidates.addAll(resolved.values());
     read.apply(candidates).forEach(node -> reports.put(node.address(), node));
-    AddressChoice choice = AddressChoice.of(record);
-    resolved.replaceAll(
-        (name, ip) ->
-            name.equals(forced) || !reports.containsKey(ip) || choice.accepts(name, reports.get(ip))
-                ? ip
-                : dns.first(name).orElse(ip));
 
     NodeMap unforced = map(record, lookup(record, target.nodes()), null);
     reports.keySet().forEach(node -> rejections.put(node, unforced.whyRejected(resolve(node))));

@@ -119,7 +119,7 @@ public final class SettleCommand implements Callable<Integer> {
             "%s may not be a node of this group, because %s. Its data replaces the group's data."
                 .formatted(next, collector.whyRejected(next)));
       }
-      List<DataFile.Saved> saved = save(target, collector, facts, next, risks);
+      List<DataFile.Saved> saved = save(target, facts, next, risks);
       settle(target, facts, next, saved, risks, collector);
       return Exit.FINE;
     }
@@ -200,16 +200,12 @@ public final class SettleCommand implements Callable<Integer> {
    * @param risks receives an entry for each node whose data {@code --force} leaves unsaved
    */
   private List<DataFile.Saved> save(
-      DeploymentAccess target,
-      Collector collector,
-      Facts facts,
-      NodeAddress next,
-      List<String> risks) {
+      DeploymentAccess target, Facts facts, NodeAddress next, List<String> risks) {
     List<DataFile.Saved> saved = new ArrayList<>();
     try (BriefTalks connections =
         new BriefTalks(
             new LinkConfig(
-                collector.amongNodes(target.nodeLogin()),
+                target.nodeLogin(),
                 ProtocolText.COMMAND_LINE_NAME,
                 target.timeoutMillis(),
                 DUMP_TIMEOUT_MILLIS))) {

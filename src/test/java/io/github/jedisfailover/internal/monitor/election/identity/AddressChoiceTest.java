@@ -44,8 +44,9 @@ class AddressChoiceTest {
             .seesRestarted(A, 'y', 'a')
             .seesRestarted(C, 'z', 'c');
 
-    assertThat(AddressChoice.among(seen.reports, "orders"))
+    assertThat(AddressChoice.among(seen.reports, "orders", 2))
         .contains(AddressChoice.of(seen.record()));
-    assertThat(AddressChoice.among(seen.reports, "other")).isEmpty();
+    assertThat(AddressChoice.among(seen.reports, "other", 1)).isEmpty();
+    assertThat(AddressChoice.among(seen.reports, "orders", 3)).isEmpty();
   }
 }
