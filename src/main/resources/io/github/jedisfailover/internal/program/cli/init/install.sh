@@ -90,7 +90,9 @@ is_loopback() {
 # Debian resolves a host's own name to 127.0.1.1, and the monitors replace that address with the network address.
 is_own_name() {
   case $1 in localhost | *:*) return 1 ;; *[!0-9.]*) ;; *) return 1 ;; esac
-  [ "$(loopback_of "$1")" = "$(loopback_of "$(uname -n)")" ]
+  own=$(uname -n | tr '[:upper:]' '[:lower:]')
+  case $own in "$1" | "$1".* | "${1%%.*}") return 0 ;; esac
+  [ "$(loopback_of "$1")" = 127.0.1.1 ] && [ "$(loopback_of "$own")" = 127.0.1.1 ]
 }
 
 node_responds() {
