@@ -12,9 +12,8 @@ import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -40,20 +39,31 @@ public record OwnName(
   private static final String DEBIAN = "127.0.1.1";
   private static final Pattern LOCALHOST = Pattern.compile("(?i)(.*[.-])?localhost[46]?(\\..*)?");
 
-  /** Like the JVM's cache of lookups, this applies to all connections of the process. */
-  private static final Map<HostAndPort, InetAddress> CONFIRMED = new ConcurrentHashMap<>();
+  /** Like the JVM's cache of lookups, these apply to all connections of the process. */
+  private static final List<Confirmation> CONFIRMED = new CopyOnWriteArrayList<>();
 
-  /** Records the address at which a search has found the node with this host's own name. */
-  public static void confirm(NodeAddress name, InetAddress ip) {
-    CONFIRMED.put(new HostAndPort(name.host(), name.port()), ip);
+  private record Confirmation(Object search, HostAndPort server, InetAddress ip) {}
+
+  /** Records the network address at which a search has found the node with this host's own name. */
+  public static void confirm(Object search, NodeAddress name, InetAddress ip) {
+    CONFIRMED.add(0, new Confirmation(search, new HostAndPort(name.host(), name.port()), ip));
+  }
+
+  /** Ends the confirmations of a search. */
+  public static void forget(Object search) {
+    CONFIRMED.removeIf(known -> known.search().equals(search));
   }
 
   /** Returns the addresses of a server; for the own name the confirmed one, while that exists. */
   static List<InetAddress> addresses(HostAndPort server) throws IOException {
     List<InetAddress> answer = List.of(InetAddress.getAllByName(server.getHost()));
-    InetAddress ip = CONFIRMED.get(server);
+    InetAddress ip =
+        CONFIRMED.stream()
+            .filter(known -> known.server().equals(server))
+            .map(Confirmation::ip)
+            .findFirst()
+            .orElse(null);
     return ip != null
-            && !ip.isLoopbackAddress()
             && answer.stream().allMatch(InetAddress::isLoopbackAddress)
             && NetworkInterface.getByInetAddress(ip) != null
         ? List.of(ip)

@@ -43,6 +43,7 @@ public final class AddressSearch implements AutoCloseable {
   private final UnaryOperator<String> commands;
   private final Set<NodeAddress> awaited = ConcurrentHashMap.newKeySet();
   private final boolean readsRegisters;
+  private final boolean connectsByName;
   private final Map<NodeAddress, Thread> running = new ConcurrentHashMap<>();
 
   AddressSearch(
@@ -57,6 +58,8 @@ public final class AddressSearch implements AutoCloseable {
     this.threads = threads;
     this.commands = commands;
     this.readsRegisters = readsRegisters;
+    // Without TLS, a monitor connects to the address that was found. A command has no group name.
+    connectsByName = TlsLayer.isAskedFor(login) || masterName.isEmpty();
     talks = new BriefTalks(new LinkConfig(login, null, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
   }
 
@@ -65,10 +68,14 @@ public final class AddressSearch implements AutoCloseable {
       List<NodeAddress> nodes, JedisClientConfig login) {
     SeedNames names = new SeedNames(nodes, TlsLayer.isAskedFor(login), OwnName.SYSTEM);
     names.lookUp();
-    try (DaemonThreads threads = new DaemonThreads("search");
-        AddressSearch search = new AddressSearch(names, "", login, c -> c, true, threads)) {
-      search.start();
-      search.await();
+    try (DaemonThreads threads = new DaemonThreads("search")) {
+      AddressSearch search = new AddressSearch(names, "", login, c -> c, true, threads);
+      try {
+        search.start();
+        search.await();
+      } finally {
+        search.talks.close(); // The command still needs the confirmations.
+      }
     }
     return names.moves();
   }
@@ -130,7 +137,9 @@ public final class AddressSearch implements AutoCloseable {
         .flatMap(loopback -> ofOwnName(name, loopback, network))
         .ifPresent(
             ip -> {
-              OwnName.confirm(name, ip);
+              if (connectsByName && !ip.isLoopbackAddress()) {
+                OwnName.confirm(this, name, ip);
+              }
               names.answered(name, ip);
             });
   }
@@ -162,7 +171,9 @@ public final class AddressSearch implements AutoCloseable {
       if (same
           || local.refused()
               && server
-                  .map(other -> isNode(name, other))
+                  .map(
+                      other ->
+                          readsRegisters && AddressChoice.awaitsRole(other) || isNode(name, other))
                   .orElseGet(
                       () -> names.record().filter(r -> r.hasNodeAt(at(name, ip))).isPresent())) {
         return Optional.of(ip);
@@ -246,5 +257,6 @@ public final class AddressSearch implements AutoCloseable {
   @Override
   public void close() {
     talks.close();
+    OwnName.forget(this);
   }
 }

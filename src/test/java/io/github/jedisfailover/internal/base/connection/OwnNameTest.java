@@ -3,14 +3,17 @@ package io.github.jedisfailover.internal.base.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.HostAndPort;
 
 class OwnNameTest {
   private static final InetAddress NETWORK = ip("10.0.0.1");
@@ -73,5 +76,20 @@ class OwnNameTest {
 
     assertThat(own.networkAddresses(host, lookUp(host), nodes))
         .isEqualTo(corrected ? List.of(NETWORK) : List.of());
+  }
+
+  @Test
+  void aConfirmationEndsWithItsSearch() throws IOException {
+    InetAddress own = InetAddress.getByName("127.0.0.1");
+    HostAndPort server = new HostAndPort("127.0.1.1", 1);
+    Object first = new Object();
+    Object second = new Object();
+    OwnName.confirm(first, new NodeAddress("127.0.1.1", 1), own);
+    OwnName.confirm(second, new NodeAddress("127.0.1.1", 1), own);
+
+    OwnName.forget(first);
+    assertThat(OwnName.addresses(server)).containsExactly(own);
+    OwnName.forget(second);
+    assertThat(OwnName.addresses(server)).containsExactly(InetAddress.getByName("127.0.1.1"));
   }
 }

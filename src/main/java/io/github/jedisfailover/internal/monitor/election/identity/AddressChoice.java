@@ -74,6 +74,15 @@ public record AddressChoice(PersistentState.Group group, String groupId) {
         || one.info().replicas().contains(other.address());
   }
 
+  /**
+   * Whether the server is as the start script leaves a new node, with or without imported data.
+   * That suffices only at the network address of the host's own name, which other hosts use too.
+   */
+  public static boolean awaitsRole(NodeReport server) {
+    return server.register().record() == null
+        && CoreAction.Detach.NOBODY.equals(server.info().masterAddress());
+  }
+
   private static boolean isBlank(NodeReport server) {
     return server.info().data().empty()
         && CoreAction.Detach.NOBODY.equals(server.info().masterAddress());

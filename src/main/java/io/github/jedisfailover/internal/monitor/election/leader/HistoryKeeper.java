@@ -47,6 +47,9 @@ final class HistoryKeeper {
       ElectionRecord before, ElectionRecord next, List<CoreAction> actions, @Nullable Order order) {
     for (CoreAction action : actions) {
       switchesOver |= action instanceof CoreAction.PauseWrites;
+      switchesOver &=
+          !(action instanceof CoreAction.Report event
+              && event.name().startsWith("-failover-abort"));
     }
     long formerEpoch = before.group().configEpoch();
     long epoch = next.group().configEpoch();
