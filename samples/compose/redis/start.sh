@@ -22,13 +22,13 @@ fail() {
 
 # Prints the last value of the setting $1 in the file $2 and in the files that it includes.
 setting() {
-  tr -d '\r' <"$2" | grep -iE "^[[:space:]]*($1|include)[[:space:]]" | while read -r name value; do
+  grep -aiE "^[[:space:]]*($1|include)[[:space:]]" "$2" | sed 's/[[:space:]]*$//' | while read -r name value; do
     value=${value#[\"\']} value=${value%[\"\']}
     case $name in
       [Ii]*) for file in $value; do [ ! -e "$file" ] || setting "$1" "$file"; done ;;
       *) printf '%s\n' "$value" ;;
     esac
-  done | tail -n 1
+  done | sed -n '$p'
 }
 
 # Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.

@@ -123,7 +123,7 @@ class ComposeSampleIT {
 
     assertThat(
             inVolume(
-                "scripts=/tmp/off; cp -r /etc/redis $scripts; echo appendonly no >>$scripts/redis.conf; "
+                "scripts=/dev/shm/off; cp -r /etc/redis $scripts; echo appendonly no >>$scripts/redis.conf; "
                     + twice))
         .containsSubsequence("appendonly is off", "failed 1", "appendonly is off", "failed 1");
     assertThat(inVolume("scripts=/etc/redis; rm -r appendonly*; " + twice))
