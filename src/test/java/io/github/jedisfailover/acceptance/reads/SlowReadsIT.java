@@ -122,10 +122,15 @@ class SlowReadsIT {
   @Test
   void aTimeoutOfAnOrdinaryReadDoesNotHoldExpensiveReadsAtAFrozenReplica() throws Exception {
     try (RedisFailoverClient redis = client(Map.of())) {
-      // The node that serves a read depends on the earlier writes of its thread.
+      // The node that serves a read depends on the earlier writes of its thread. The replica also
+      // runs a read whose reply is discarded because it is behind.
       await()
           .pollInSameThread()
-          .until(() -> redis.hgetAll("hash").isEmpty() && stage.one.calls("hgetall") > 0);
+          .until(
+              () -> {
+                long atMaster = stage.master.calls("hgetall");
+                return redis.hgetAll("hash").isEmpty() && stage.master.calls("hgetall") == atMaster;
+              });
       stage.one.freeze();
       assertThatThrownBy(() -> redis.within(Duration.ofMillis(500)).hgetAll("hash"))
           .isInstanceOf(ReplicaUnavailableException.class);
