@@ -88,6 +88,10 @@ public final class BriefTalks implements AutoCloseable {
         && (e.getCause() == null || e.getCause() instanceof SocketException);
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   @Override
   public void close() {
     closed = true;

@@ -42,15 +42,18 @@ public record OwnName(
   /** Like the JVM's cache of lookups, these apply to all connections of the process. */
   private static final List<Confirmation> CONFIRMED = new CopyOnWriteArrayList<>();
 
-  private record Confirmation(Object search, HostAndPort server, InetAddress ip) {}
+  private record Confirmation(BriefTalks search, HostAndPort server, InetAddress ip) {}
 
   /** Records the network address at which a search has found the node with this host's own name. */
-  public static void confirm(Object search, NodeAddress name, InetAddress ip) {
+  public static void confirm(BriefTalks search, NodeAddress name, InetAddress ip) {
     CONFIRMED.add(0, new Confirmation(search, new HostAndPort(name.host(), name.port()), ip));
+    if (search.isClosed()) {
+      forget(search); // Its client has closed during the search.
+    }
   }
 
   /** Ends the confirmations of a search. */
-  public static void forget(Object search) {
+  public static void forget(BriefTalks search) {
     CONFIRMED.removeIf(known -> known.search().equals(search));
   }
 

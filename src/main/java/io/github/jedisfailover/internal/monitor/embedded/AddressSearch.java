@@ -138,7 +138,7 @@ public final class AddressSearch implements AutoCloseable {
         .ifPresent(
             ip -> {
               if (connectsByName && !ip.isLoopbackAddress()) {
-                OwnName.confirm(this, name, ip);
+                OwnName.confirm(talks, name, ip);
               }
               names.answered(name, ip);
             });
@@ -257,6 +257,6 @@ public final class AddressSearch implements AutoCloseable {
   @Override
   public void close() {
     talks.close();
-    OwnName.forget(this);
+    OwnName.forget(talks);
   }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
 class OwnNameTest {
@@ -82,8 +83,8 @@ class OwnNameTest {
   void aConfirmationEndsWithItsSearch() throws IOException {
     InetAddress own = InetAddress.getByName("127.0.0.1");
     HostAndPort server = new HostAndPort("127.0.1.1", 1);
-    Object first = new Object();
-    Object second = new Object();
+    BriefTalks first = search();
+    BriefTalks second = search();
     OwnName.confirm(first, new NodeAddress("127.0.1.1", 1), own);
     OwnName.confirm(second, new NodeAddress("127.0.1.1", 1), own);
 
@@ -91,5 +92,19 @@ class OwnNameTest {
     assertThat(OwnName.addresses(server)).containsExactly(own);
     OwnName.forget(second);
     assertThat(OwnName.addresses(server)).containsExactly(InetAddress.getByName("127.0.1.1"));
+  }
+
+  @Test
+  void aSearchThatHasBeenClosedConfirmsNothing() throws IOException {
+    BriefTalks search = search();
+    search.close();
+
+    OwnName.confirm(search, new NodeAddress("127.0.1.1", 2), ip("127.0.0.1"));
+
+    assertThat(OwnName.addresses(new HostAndPort("127.0.1.1", 2))).containsExactly(ip("127.0.1.1"));
+  }
+
+  private static BriefTalks search() {
+    return new BriefTalks(DefaultJedisClientConfig.builder().build());
   }
 }
