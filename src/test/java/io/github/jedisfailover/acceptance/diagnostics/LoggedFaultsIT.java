@@ -140,8 +140,7 @@ class LoggedFaultsIT {
       apps.group().awaitInSync(master);
       apps.awaitHealthy();
     }
-    master.kill();
-    master.start(); // It has no data, so a replica is promoted.
+    master.empty(); // A replica is promoted within Redis' default delay of a synchronization.
     awaitLine(master + " is back as a replica");
     apps.awaitHealthy();
     assertReadable();

@@ -145,7 +145,8 @@ class ReturningMasterIT {
       Snapshots.save(old);
       shop.write(KEYS);
       old.kill();
-      old.start();
+      old.start(
+          "--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", Kind.DEFAULTS.syncDelay);
       assertThat(shop.left()).isEqualTo(KEYS.length);
       assertThat(shop.group.master()).isNotSameAs(old);
     }
