@@ -9,12 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The address of a named node goes to another node, or to a server outside the group. */
 class ReusedAddressTest {
@@ -159,6 +163,28 @@ class ReusedAddressTest {
     g.runConfirmed(10_000, 1, REPLICA_1);
 
     assertThat(g.demoted()).containsOnly(MASTER);
+  }
+
+  /** A foreign server answers at the previous address, so no exit is suspected. */
+  @ParameterizedTest
+  @ValueSource(longs = {2_500, 5_000, 7_500, 10_000})
+  void aMovedMasterIsNoticedBeforeTheReplicasNextRoutineInfo(long uptime) {
+    Script leader = Script.elected();
+    MasterSettings settings = TestGroup.SETTINGS.with(MasterOption.DOWN_AFTER, 30_000);
+    TestGroup.NODES.forEach(node -> leader.data.put(node, TestGroup.SYNCED));
+    leader.give(new CoreInput.Watch(settings, MASTER, TestGroup.NODES, true, Map.copyOf(names)));
+    leader.run(uptime);
+
+    leader.silent.add(MASTER);
+    leader.give(new CoreInput.LinkDown(Script.redis(MASTER), "it belongs to another group"));
+    List.of(REPLICA_1, REPLICA_2).forEach(replica -> leader.linkDown.put(replica, 0L));
+    leader.reportMaster.add(NEW_1);
+    leader.data.put(NEW_1, FROM_AOF);
+    names.put(nameOf(MASTER), NEW_1);
+    leader.give(new CoreInput.Seeds(GROUP, List.copyOf(names.values()), names));
+    leader.run(2_000);
+
+    assertThat(leader.payloads("+sdown")).anyMatch(text -> text.startsWith("master "));
   }
 
   private void stopAll() {

@@ -114,6 +114,8 @@ public final class InfoRule {
 
   private static boolean isInTrouble(Group g, WatchedNode n) {
     return g.master().sDown()
+        // A move of the master's name counts only once the replicas have lost their links.
+        || g.seeds.destinationOf(g.master().address()).isPresent()
         || !g.master().reportsMaster()
         || !g.master().link.takesWrites()
         || g.failingOver()
