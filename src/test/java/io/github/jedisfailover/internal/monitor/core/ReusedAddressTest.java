@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The address of a named node goes to another node, or to a server outside the group. */
 class ReusedAddressTest {
@@ -165,10 +165,10 @@ class ReusedAddressTest {
     assertThat(g.demoted()).containsOnly(MASTER);
   }
 
-  /** A foreign server answers at the previous address, so no exit is suspected. */
+  /** The leader rejects a foreign server at the previous address, and sees no sign of an exit. */
   @ParameterizedTest
-  @ValueSource(longs = {2_500, 5_000, 7_500, 10_000})
-  void aMovedMasterIsNoticedBeforeTheReplicasNextRoutineInfo(long uptime) {
+  @CsvSource({"2500, false", "5000, false", "7500, false", "10000, false", "2500, true"})
+  void aMovedMasterIsSoonDownUnlessAReplicaIsLinked(long uptime, boolean linked) {
     Script leader = Script.elected();
     MasterSettings settings = TestGroup.SETTINGS.with(MasterOption.DOWN_AFTER, 30_000);
     TestGroup.NODES.forEach(node -> leader.data.put(node, TestGroup.SYNCED));
@@ -177,14 +177,19 @@ class ReusedAddressTest {
 
     leader.silent.add(MASTER);
     leader.give(new CoreInput.LinkDown(Script.redis(MASTER), "it belongs to another group"));
-    List.of(REPLICA_1, REPLICA_2).forEach(replica -> leader.linkDown.put(replica, 0L));
+    leader.linkDown.put(REPLICA_1, 0L);
+    if (!linked) {
+      leader.linkDown.put(REPLICA_2, 0L);
+    }
     leader.reportMaster.add(NEW_1);
     leader.data.put(NEW_1, FROM_AOF);
     names.put(nameOf(MASTER), NEW_1);
     leader.give(new CoreInput.Seeds(GROUP, List.copyOf(names.values()), names));
     leader.run(2_000);
 
-    assertThat(leader.payloads("+sdown")).anyMatch(text -> text.startsWith("master "));
+    assertThat(leader.payloads("+sdown"))
+        .filteredOn(text -> text.startsWith("master "))
+        .hasSize(linked ? 0 : 1);
   }
 
   private void stopAll() {
