@@ -128,12 +128,14 @@ class SlowReadsIT {
           .pollInSameThread()
           .until(
               () -> {
-                long atMaster = stage.master.calls("hgetall");
-                return redis.hgetAll("hash").isEmpty() && stage.master.calls("hgetall") == atMaster;
+                long before = stage.master.calls("hgetall");
+                return redis.hgetAll("hash").isEmpty() && stage.master.calls("hgetall") == before;
               });
+      long atMaster = stage.master.calls("hgetall");
       stage.one.freeze();
       assertThatThrownBy(() -> redis.within(Duration.ofMillis(500)).hgetAll("hash"))
           .isInstanceOf(ReplicaUnavailableException.class);
+      assertThat(stage.master.calls("hgetall")).isEqualTo(atMaster);
       assertThat(Waits.resultOf(stage.callers.submit(() -> redis.sinter("a", "b")))).isEmpty();
     }
   }

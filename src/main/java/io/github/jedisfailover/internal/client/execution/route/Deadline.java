@@ -61,13 +61,15 @@ public final class Deadline {
   /**
    * Returns how long an attempt may wait for its reply, or 0 for the socket timeout. An attempt at
    * the start of a call has its whole socket timeout, as in Jedis, also if that is longer than
-   * {@code callTimeout}. A later attempt has only the time that is left.
+   * {@code callTimeout}. A later attempt has only the time that is left. That time is rounded up,
+   * because an attempt that times out before the deadline would be followed by another one.
    *
    * @param limited whether a view's {@code within} ends the attempt in any case
    */
   public static int replyMillis(FailoverConfig config, boolean limited, long elapsedNanos) {
     if (limited) {
-      return (int) Math.max(1, (config.callTimeout().toNanos() - elapsedNanos) / 1_000_000);
+      long leftNanos = config.callTimeout().toNanos() - elapsedNanos;
+      return (int) Math.max(1, 1 + (leftNanos - 1) / 1_000_000);
     }
     long elapsed = TimeUnit.NANOSECONDS.toMillis(elapsedNanos);
     int socketTimeout = config.clientConfig().getSocketTimeoutMillis();
