@@ -1,16 +1,13 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.monitor.election.register.MasterHistory.Change;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Encodes a {@link MasterHistory} as lines of fields, compressed and in Base64. The first line has
- * the group ID and the base, and each other line one change. Readers ignore further fields. The
- * checksum of the compression reveals damage.
+ * Encodes a {@link MasterHistory} as lines of fields in a {@link PackedText}. The first line has
+ * the group ID and the base, and each other line one change. Readers ignore further fields.
  */
 @NullMarked
 public final class HistoryText {
@@ -39,8 +36,7 @@ public final class HistoryText {
               c.cause(),
               c.leader()));
     }
-    byte[] packed = RecordText.deflate(text.toString().getBytes(StandardCharsets.UTF_8));
-    String word = Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
+    String word = PackedText.pack(text.toString());
     return word.length() <= MAX_LENGTH ? word : encode(history.withoutOldest(), groupId);
   }
 
@@ -64,14 +60,15 @@ public final class HistoryText {
   /** Returns no changes if the text is damaged, or belongs to another group. */
   static MasterHistory decode(String word, String groupId) {
     try {
-      return word.length() > MAX_LENGTH ? MasterHistory.NONE : read(word, groupId);
+      boolean intact = word.length() <= MAX_LENGTH && PackedText.hasChecksum(word);
+      return intact ? read(word, groupId) : MasterHistory.NONE;
     } catch (IllegalArgumentException e) {
       return MasterHistory.NONE;
     }
   }
 
   private static MasterHistory read(String word, String groupId) {
-    String[] lines = RecordText.inflate(Base64.getUrlDecoder().decode(word)).split("\n", -1);
+    String[] lines = PackedText.unpack(word).split("\n", -1);
     String[] head = fields(lines[0], 2);
     List<Change> changes = new ArrayList<>();
     for (int i = 1; i < lines.length - 1; i++) {

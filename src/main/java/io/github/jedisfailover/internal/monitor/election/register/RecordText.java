@@ -3,10 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.register;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.wire.NodeLines;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,20 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.DataFormatException;
-import java.util.zip.Deflater;
-import java.util.zip.Inflater;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes an {@link ElectionRecord} as one word: lines of text, compressed and in Base64. Readers
+ * Encodes an {@link ElectionRecord} as lines of text in one word of {@link PackedText}. Readers
  * skip lines that they do not know.
  */
 @NullMarked
 final class RecordText {
-  private static final int MAX_TEXT_BYTES = 64 * 1024;
-
   /** Several groups in one JVM must not keep evicting each other's records. */
   private static final int CACHE_SLOTS = 32;
 
@@ -80,8 +72,7 @@ final class RecordText {
     if (record.paused()) {
       lines.add("paused");
     }
-    byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
+    return PackedText.pack(String.join("\n", lines));
   }
 
   private static String addresses(String key, Collection<NodeAddress> nodes) {
@@ -102,7 +93,7 @@ final class RecordText {
   }
 
   private static ElectionRecord read(String word) {
-    Lines lines = new Lines(inflate(Base64.getUrlDecoder().decode(word)));
+    Lines lines = new Lines(PackedText.unpack(word));
     NodeAddress master = NodeAddress.parse(lines.word("master", 0));
     Members members =
         new Members(Set.copyOf(lines.addresses("members")), Set.copyOf(lines.addresses("next")));
@@ -152,35 +143,6 @@ final class RecordText {
       throw new IllegalArgumentException("a promotion has too few fields");
     }
     return new Promotion(words[0], words[1], number(words[2]));
-  }
-
-  static byte[] deflate(byte[] text) {
-    Deflater deflater = new Deflater();
-    try {
-      deflater.setInput(text);
-      deflater.finish();
-      byte[] packed = new byte[2 * text.length + 64];
-      return Arrays.copyOf(packed, deflater.deflate(packed));
-    } finally {
-      deflater.end();
-    }
-  }
-
-  static String inflate(byte[] packed) {
-    Inflater inflater = new Inflater();
-    try {
-      inflater.setInput(packed);
-      byte[] text = new byte[Math.min(MAX_TEXT_BYTES, 32 * packed.length)];
-      int length = inflater.inflate(text);
-      if (!inflater.finished()) {
-        throw new IllegalArgumentException("it is truncated or too long");
-      }
-      return new String(text, 0, length, StandardCharsets.UTF_8);
-    } catch (DataFormatException e) {
-      throw new IllegalArgumentException("it cannot be decompressed", e);
-    } finally {
-      inflater.end();
-    }
   }
 
   /** Lines that each begin with a key. A missing value is an {@link IllegalArgumentException}. */

@@ -174,7 +174,7 @@ public record Register(
             + ":"
             + promised
             + ":"
-            + (record == null ? NONE : RecordText.encode(record));
+            + (record == null ? NONE : PackedText.withoutChecksum(RecordText.encode(record)));
     String label = label();
     String words = label.isEmpty() ? operatorWords : withLabel("").operatorWords();
     return (words.isEmpty() ? "" : words + " ")
