@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * Packs a text into one word: a zlib stream in Base64, followed by eight hexadecimal digits with
  * the CRC-32 of that Base64. zlib's own Adler-32 misses some changes of a few characters.
  *
- * <p>Earlier releases write no checksum. They decode the digits as six bytes after the end of the
+ * <p>Earlier releases write no CRC-32. They decode the digits as six bytes after the end of the
  * stream, and ignore them.
  */
 @NullMarked
@@ -41,7 +41,8 @@ final class PackedText {
   }
 
   /**
-   * Accepts a word with its checksum, or one that ends with the stream.
+   * Accepts a word with its checksum, or one that ends with the stream. A format that always has
+   * the checksum must also call {@link #hasChecksum}.
    *
    * @throws IllegalArgumentException if the word is damaged
    */

@@ -58,7 +58,7 @@ class PackedTextTest {
     }
   }
 
-  /** The setting of Redis 6.2 is short, and the register has its own checksum. */
+  /** Redis 6.2 allows 1,000 characters in ignore-warnings, and the register has its own CRC-32. */
   @Test
   void theRegisterStoresOnlyTheStream() throws IOException {
     Register register = new Register(Register.Kind.READABLE, "", "run", 1, 1, RECORD);
