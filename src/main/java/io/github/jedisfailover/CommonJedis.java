@@ -2,6 +2,8 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedCommands;
+import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
+import io.github.jedisfailover.internal.client.execution.batch.BatchReplay;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.subscription.Subscription;
 import redis.clients.jedis.BinaryJedisPubSub;
@@ -33,9 +35,11 @@ public abstract class CommonJedis extends UnifiedJedis {
       CallContext context,
       CommandExecutor executor,
       ConnectionProvider provider,
+      BatchExecutor batches,
       JedisClientConfig config) {
     super(
-        new RoutedCommands(context, executor, provider, config.getRedisProtocol()),
+        new RoutedCommands(
+            context, executor, provider, new BatchReplay(batches), config.getRedisProtocol()),
         config.getRedisProtocol());
     this.context = context;
     JedisFeatures.treatAsConfigured(this, config);

@@ -42,6 +42,7 @@ public class FailoverSession extends CommonJedis {
         runtime.context(),
         runtime.views().reading(policy, state),
         connections,
+        runtime.views().batches(state),
         runtime.clientConfig());
     this.runtime = runtime;
     this.state = state;

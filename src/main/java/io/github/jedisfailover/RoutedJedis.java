@@ -27,7 +27,7 @@ public abstract class RoutedJedis extends CommonJedis {
   private final View view;
 
   RoutedJedis(ClientRuntime runtime, View view, ConnectionProvider provider) {
-    super(view.context(), view.executor(), provider, runtime.clientConfig());
+    super(view.context(), view.executor(), provider, view.batches(), runtime.clientConfig());
     this.runtime = runtime;
     this.view = view;
   }

@@ -21,6 +21,7 @@ import io.github.jedisfailover.internal.client.execution.View;
 import io.github.jedisfailover.internal.client.execution.Views;
 import io.github.jedisfailover.internal.client.execution.adapter.MasterConnectionProvider;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
+import io.github.jedisfailover.internal.client.execution.batch.BatchReplay;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.RetryWarmUp;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
@@ -155,7 +156,7 @@ public final class ClientRuntime implements AutoCloseable {
         new MasterConnectionProvider(
             connected,
             own.executor(),
-            views::atNextMaster,
+            new BatchReplay(own.batches()),
             own.transactions()::deferred,
             clientConfig().getRedisProtocol(),
             this::close);

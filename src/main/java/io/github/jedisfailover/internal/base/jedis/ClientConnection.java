@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.jedis;
 
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -158,6 +159,20 @@ final class ClientConnection extends Connection {
     CommandArguments command = unsent;
     unsent = null;
     return onClient(new CommandObject<>(command, BuilderFactory.RAW_OBJECT));
+  }
+
+  /** The borrowed connection replays a refused pipeline only if it reads all replies together. */
+  @Override
+  public List<Object> getMany(int count) {
+    if (!(borrowed instanceof ReplayingConnection replaying)) {
+      return super.getMany(count);
+    }
+    List<Object> replies = borrowed().getMany(count);
+    pendingReplies -= count;
+    if (pendingReplies == 0 && replaying.isSuperseded()) {
+      close(); // Later commands go to the client again, and see the replayed writes.
+    }
+    return replies;
   }
 
   @Override

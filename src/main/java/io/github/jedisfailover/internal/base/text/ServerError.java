@@ -51,6 +51,13 @@ public enum ServerError {
   /** Any other text, or none. */
   OTHER("");
 
+  /** A replica refuses a command, or the first write of a script, with this sentence. */
+  public static final String WRITE_AT_REPLICA = "READONLY You can't write against a read only ";
+
+  /** A replica refuses to start a script or function that declares writes with this sentence. */
+  public static final String SCRIPT_AT_REPLICA =
+      "READONLY Can not run script with write flag on readonly replica";
+
   private static final ServerError[] ALL = values();
 
   private final String words;
@@ -74,6 +81,14 @@ public enum ServerError {
   /** Parses the message of an exception. Its causes are not examined. */
   public static ServerError of(Throwable failure) {
     return of(failure.getMessage());
+  }
+
+  /**
+   * Returns whether the text contains a sentence with which a replica refuses a write. {@code EXEC}
+   * and the scripts of Redis 6.2 put other words in front of it.
+   */
+  public static boolean mentionsDemotion(@Nullable String reply) {
+    return reply != null && (reply.contains(WRITE_AT_REPLICA) || reply.contains(SCRIPT_AT_REPLICA));
   }
 
   private boolean begins(String reply) {

@@ -2,12 +2,10 @@ package io.github.jedisfailover.internal.client.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
-import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.adapter.SessionConnections;
 import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
-import io.github.jedisfailover.internal.client.execution.batch.QueuedCommand;
 import io.github.jedisfailover.internal.client.execution.batch.Transactions;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
@@ -24,18 +22,10 @@ import io.github.jedisfailover.internal.client.execution.route.Routes;
 import io.github.jedisfailover.internal.client.execution.route.ViewRoutes;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
-import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import redis.clients.jedis.BuilderFactory;
-import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.executors.CommandExecutor;
 
 /**
@@ -138,34 +128,6 @@ public final class Views {
 
   private ReadGuard guard(ReadFrom policy, ReadRequirement past) {
     return new ReadGuard(probes, context.clock(), master, refusals, policy, past);
-  }
-
-  /** For pipelines of Jedis' own: what a demoted master has refused. */
-  public List<Object> atNextMaster(
-      NodePool demoted, List<CommandArguments> commands, List<Object> answered) {
-    List<QueuedCommand<?>> again = new ArrayList<>(commands.size());
-    for (int i = 0; i < commands.size(); i++) {
-      again.add(batches.queue(new CommandObject<>(commands.get(i), BuilderFactory.RAW_OBJECT)));
-      again.get(i).arrived(answered.get(i));
-    }
-    try {
-      batches.resume(again, demoted);
-    } catch (OutcomeUnknownException e) {
-      throw e;
-    } catch (JedisException e) {
-      // The caller gets one outcome for the whole pipeline, and the master ran its first part.
-      String text = "Pipeline applied in part: the master was demoted, and the rest failed: ";
-      throw new OutcomeUnknownException(text + e.getMessage(), e);
-    }
-    List<Object> replies = new ArrayList<>(again.size());
-    for (QueuedCommand<?> command : again) {
-      try {
-        replies.add(command.get());
-      } catch (JedisDataException e) {
-        replies.add(e);
-      }
-    }
-    return replies;
   }
 
   /** A session that begins at this position, or with nothing to see. */

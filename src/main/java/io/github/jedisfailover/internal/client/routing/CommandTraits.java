@@ -242,7 +242,7 @@ public final class CommandTraits {
     UNTRACKED_WRITE(Match.NAME, "SWAPDB"),
     /** The commands that follow depend on this connection, so no other can replay them. */
     BINDS_CONNECTION(
-        Match.CONSTANT, "MULTI WATCH SELECT CLIENT SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR"),
+        Match.NAME, "MULTI WATCH SELECT AUTH RESET CLIENT SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR"),
 
     /** The reply tells the caller nothing about the data, so later reads need not wait for it. */
     REVEALS_NO_DATA(

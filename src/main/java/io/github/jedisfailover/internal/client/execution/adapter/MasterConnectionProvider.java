@@ -5,9 +5,7 @@ import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.jedis.TransactionConnection;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
-import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
-import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.List;
@@ -64,10 +62,7 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
     if (SpringCalls.MULTI.isMarked()) {
       return new TransactionConnection(deferred.get());
     }
-    NodeConnection lent = connections.getConnection();
-    NodePool master = NodePool.lenderOf(lent);
-    lent.followedBy((sent, replies) -> next.run(master, sent, replies));
-    return lent;
+    return next.installOn(connections.getConnection());
   }
 
   /** For one command, whole. */

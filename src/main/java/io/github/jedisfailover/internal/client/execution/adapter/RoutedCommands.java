@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   private final CallContext context;
   private final CommandExecutor executor;
   private final ConnectionProvider connections;
+  private final PipelineReplay replay;
   private final Connection commands;
   private final RedisProtocol protocol;
 
@@ -35,10 +37,12 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
       CallContext context,
       CommandExecutor executor,
       ConnectionProvider connections,
+      PipelineReplay replay,
       RedisProtocol protocol) {
     this.context = context;
     this.executor = executor;
     this.connections = connections;
+    this.replay = replay;
     this.protocol = protocol;
     this.commands = new RoutingConnection(executor);
   }
@@ -51,7 +55,7 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
 
   @Override
   public Connection getConnection() {
-    return connections.getConnection();
+    return replay.installOn(connections.getConnection());
   }
 
   @Override

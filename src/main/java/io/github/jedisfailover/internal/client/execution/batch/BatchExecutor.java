@@ -97,7 +97,7 @@ public final class BatchExecutor {
   }
 
   /** Goes on with commands that have the replies of a demoted master. */
-  public void resume(List<QueuedCommand<?>> commands, NodePool demoted) {
+  void resume(List<QueuedCommand<?>> commands, NodePool demoted) {
     run(commands, CommandIntent.MASTER_ONLY, call -> call.attemptedAt(demoted));
   }
 

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.jedis.AgentSpan;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.base.jedis.ConnectionFields;
 import io.github.jedisfailover.internal.base.jedis.JavaAgents;
+import io.github.jedisfailover.internal.base.jedis.ReplayingConnection;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.net.SocketTimeoutException;
@@ -27,7 +28,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A connection that knows its pool, and that another thread can cut. */
-public final class NodeConnection extends Connection {
+public final class NodeConnection extends Connection implements ReplayingConnection {
   private static final Set<ServerError> SERVES_ALL_THE_SAME =
       EnumSet.of(ServerError.MISCONF, ServerError.NOAUTH, ServerError.NOPERM);
 
@@ -215,6 +216,11 @@ public final class NodeConnection extends Connection {
     unanswered = new PipelineReplayBuffer(replay);
   }
 
+  @Override
+  public boolean isSuperseded() {
+    return unanswered != null && unanswered.isSuperseded();
+  }
+
   /**
    * When the call began that waits here for the master; 0 if none does.
    *
@@ -305,6 +311,9 @@ public final class NodeConnection extends Connection {
 
   @Override
   protected Object readProtocolWithCheckingBroken() {
+    if (unanswered != null && !inMany) {
+      unanswered.answeredOne(); // This comes first, because an error reply is thrown.
+    }
     return checked == null ? readBetween() : checked.read();
   }
 
@@ -317,9 +326,6 @@ public final class NodeConnection extends Connection {
       questions.afterReply();
     }
     replied = true;
-    if (unanswered != null && !inMany) {
-      unanswered.answeredOne();
-    }
     return reply;
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.ArrayList;
@@ -21,16 +22,12 @@ final class PipelineReplayBuffer {
 
   private static final int MAX_COMMANDS = 10_000;
 
-  /**
-   * The server's whole sentence, because a script may return READONLY too, after it has written.
-   */
-  private static final String DEMOTED = "READONLY You can't write against a read only ";
-
   private final Replay replay;
   private final List<CommandArguments> sent = new ArrayList<>();
   private final List<Object> early = new ArrayList<>();
   private long bytes;
   private boolean tied;
+  private boolean replayed;
 
   PipelineReplayBuffer(Replay replay) {
     this.replay = replay;
@@ -49,6 +46,11 @@ final class PipelineReplayBuffer {
   /** Whether so much is kept that the replies must be fetched before the next command. */
   boolean isFull() {
     return !tied && (bytes >= MAX_BYTES || sent.size() >= MAX_COMMANDS);
+  }
+
+  /** Whether a pipeline was replayed, and no later command depends on this connection. */
+  boolean isSuperseded() {
+    return replayed && !tied;
   }
 
   /** Fetches the outstanding replies, and returns them. */
@@ -97,6 +99,7 @@ final class PipelineReplayBuffer {
       List<Object> rest = replay.run(sent.subList(first, count), replies.subList(first, count));
       replies = new ArrayList<>(replies.subList(0, first));
       replies.addAll(rest);
+      replayed = true;
     }
     sent.subList(0, Math.min(count, sent.size())).clear();
     bytes = sent.isEmpty() ? 0 : bytes;
@@ -105,6 +108,6 @@ final class PipelineReplayBuffer {
 
   private static boolean isDemotion(Object reply) {
     return reply instanceof JedisDataException error
-        && String.valueOf(error.getMessage()).startsWith(DEMOTED);
+        && ServerError.mentionsDemotion(error.getMessage());
   }
 }
