@@ -24,6 +24,8 @@ public enum ServerError {
   SCRIPT_NOPERM_BEFORE_7_2("ERR The user executing the script"),
   /** A replica rejected a write. */
   READONLY("READONLY"),
+  /** A replica rejected {@code WAIT}. */
+  WAIT_AT_REPLICA("ERR WAIT cannot be used with replica"),
   /** The server is loading its dataset. */
   LOADING("LOADING"),
   /** The server is running a slow script, function or module command. */

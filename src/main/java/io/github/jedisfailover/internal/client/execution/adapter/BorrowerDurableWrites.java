@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
@@ -25,13 +26,18 @@ final class BorrowerDurableWrites implements WriteCheck {
   private final DurableWrite write;
   private final CallContext context;
   private final NodePool node;
+  private final NodeConnection connection;
   private final Deadline deadline;
+  private @Nullable NotAppliedException denial; // Set if the last test of WAIT has failed.
+
   private boolean admitted;
   private boolean begun;
+  private boolean queueing;
 
-  private BorrowerDurableWrites(CallContext context, NodePool node) {
+  private BorrowerDurableWrites(CallContext context, NodePool node, NodeConnection connection) {
     this.context = context;
     this.node = node;
+    this.connection = connection;
     this.deadline = context.deadline(0); // Each write restarts it.
     this.write = context.writes().write(context, deadline);
   }
@@ -42,7 +48,8 @@ final class BorrowerDurableWrites implements WriteCheck {
    */
   static void guard(CallContext context, NodePool node, NodeConnection connection) {
     boolean durable = context.writes().isAsked();
-    connection.checkedBy(durable ? new BorrowerDurableWrites(context, node) : null, true);
+    connection.checkedBy(
+        durable ? new BorrowerDurableWrites(context, node, connection) : null, true);
   }
 
   @Override
@@ -51,13 +58,31 @@ final class BorrowerDurableWrites implements WriteCheck {
     if (!admitted && DataWrites.contain(command)) {
       deadline.restart();
       write.await(CommandNames.name(command));
+      if (!connection.leftovers().isQueueing()) {
+        testWait();
+      }
+      if (denial != null) {
+        throw denial;
+      }
       admitted = true;
       if (!begun) {
         write.at(node);
         begun = true;
       }
+    } else if (!admitted && !queueing && connection.leftovers().isQueueing()) {
+      deadline.restart();
+      testWait(); // The command is MULTI, after which the server would only queue the test.
     }
+    queueing = connection.leftovers().isQueueing();
     return begun && write.register(command);
+  }
+
+  private void testWait() {
+    denial = null;
+    if (write.needsWaitTest()) {
+      connection.readAhead();
+      denial = write.testWait(node, connection);
+    }
   }
 
   /** The borrower may take any time to fill a pipeline, so the call begins when it is flushed. */

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
@@ -212,15 +213,9 @@ public final class DurableWrite implements WriteCheck {
    */
   public DurableExchange begin(NodePool node, NodeConnection connection) {
     at(node);
-    if (durability == Durability.REPLICATED && !guard.waitCommand().isAnswered()) {
-      if (testWaitPermission(connection) instanceof JedisDataException e
-          && !FailureClassifier.isRefusal(e.getMessage())) { // Otherwise the write is refused too.
-        String text =
-            "The write was not sent because durability 'replicated' requires WAIT, which failed on "
-                + node.address()
-                + ": ";
-        throw new NotAppliedException(text + e.getMessage(), e);
-      }
+    NotAppliedException denial = needsWaitTest() ? testWait(node, connection) : null;
+    if (denial != null) {
+      throw denial;
     }
     notePosition(connection);
     return new DurableExchange(this, connection);
@@ -234,16 +229,32 @@ public final class DurableWrite implements WriteCheck {
     before = isReplicated() ? guard.waitCommand().offsets().latest(connection) : null;
   }
 
-  /** Sends {@code WAIT 0} to test the user's permission, and returns the error, if any. */
-  private @Nullable RuntimeException testWaitPermission(NodeConnection connection) {
+  /** Returns whether the write needs {@code WAIT}, and the user may lack the permission. */
+  public boolean needsWaitTest() {
+    return isReplicated() && !guard.waitCommand().isAnswered();
+  }
 
-    Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
+  /**
+   * Sends {@code WAIT 0} on a connection without outstanding replies.
+   *
+   * @return the exception for a write that must not be sent, or null
+   */
+  public @Nullable NotAppliedException testWait(NodePool node, NodeConnection connection) {
+    Acknowledgement none = new Acknowledgement(context, connection, false, 0, deadline.leftNanos());
     none.await(false, () -> true);
     if (none.failure() instanceof JedisConnectionException e) {
       throw new LeaseFailedException(
           Reason.CONNECT, "The connection broke before the command was sent", e);
     }
-    return none.failure();
+    // A node that refuses the test for its role or state refuses the write too.
+    if (!(none.failure() instanceof JedisDataException error)
+        || FailureClassifier.isRefusal(error.getMessage())
+        || ServerError.of(error) == ServerError.WAIT_AT_REPLICA) {
+      return null;
+    }
+    String text =
+        "The write was not sent because durability 'replicated' requires WAIT, which failed on ";
+    return new NotAppliedException(text + node.address() + ": " + error.getMessage(), error);
   }
 
   /** Resets the state for an attempt on this master. */

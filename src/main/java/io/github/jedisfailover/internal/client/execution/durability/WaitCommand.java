@@ -72,7 +72,7 @@ public final class WaitCommand {
     return readersUntilMillis != Long.MIN_VALUE && clock.millis() < readersUntilMillis;
   }
 
-  /** Returns whether {@code WAIT} has ever succeeded, which shows that the user may run it. */
+  /** Returns whether {@code WAIT} has succeeded, and no server has denied it since. */
   public boolean isAnswered() {
     return answered;
   }
@@ -177,7 +177,7 @@ public final class WaitCommand {
       if (traced instanceof JedisDataException error) {
         return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error, rest);
       }
-      answered |= count instanceof Long;
+      answered = count instanceof Long || answered && !FailureClassifier.isDenial(count);
       return count;
     }
 

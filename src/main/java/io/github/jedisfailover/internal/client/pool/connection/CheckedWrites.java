@@ -71,6 +71,14 @@ final class CheckedWrites {
     outstanding.incrementAndGet();
   }
 
+  /** Reads all outstanding replies, and keeps them until the borrower asks for them. */
+  void readAhead() {
+    connection.flush();
+    while (outstanding.get() > 0) {
+      early.add(receive());
+    }
+  }
+
   /** Called before the output buffer is flushed. */
   void leaves() {
     if (checksDue) {

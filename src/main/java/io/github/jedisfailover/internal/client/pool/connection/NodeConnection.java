@@ -211,6 +211,11 @@ public final class NodeConnection extends Connection implements ReplayingConnect
     checked = check == null ? null : new CheckedWrites(check, speaksUp, this, this::readBetween);
   }
 
+  /** Lets the {@link WriteCheck} make a round trip of its own between the borrower's commands. */
+  public void readAhead() {
+    checked.readAhead();
+  }
+
   /** Until it is given back: what is refused for want of the role is run there. */
   public void followedBy(PipelineReplayBuffer.Replay replay) {
     unanswered = new PipelineReplayBuffer(replay);
