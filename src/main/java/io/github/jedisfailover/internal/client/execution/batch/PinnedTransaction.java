@@ -184,10 +184,14 @@ final class PinnedTransaction extends AbstractTransaction {
       }
       throw unknown(name + " before MULTI", e);
     } catch (JedisDataException e) {
-      if (FailureClassifier.classify(e, command.getArguments()) != Failure.REFUSED) {
+      Failure kind = FailureClassifier.classify(e, scripts.withText(command.getArguments()));
+      if (kind == Failure.FATAL) {
         throw e;
       }
       noticeTrouble();
+      if (kind == Failure.UNKNOWN) {
+        throw unknown(name + " before MULTI", e);
+      }
       throw notApplied(name + " was refused", e);
     }
   }

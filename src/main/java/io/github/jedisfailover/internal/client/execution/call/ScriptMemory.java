@@ -69,7 +69,7 @@ public final class ScriptMemory {
 
   /** Turns an EVALSHA into an EVAL if its text is known. Any other command stays as it is. */
   public CommandArguments withText(CommandArguments arguments) {
-    byte[] text = arguments.getCommand() == Command.EVALSHA ? text(arguments) : null;
+    byte[] text = "EVALSHA".equals(CommandNames.name(arguments)) ? text(arguments) : null;
     return text == null ? arguments : spelt(arguments, text);
   }
 

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 
 /**
  * Decides whether a script may publish a message before its first write. A replica delivers that
@@ -25,7 +24,7 @@ public final class EarlyMessages {
 
   /** Returns {@code false} for a script whose text is not in the command. */
   public static boolean arePossibleIn(CommandArguments script) {
-    if (script.getCommand() != Command.EVAL) {
+    if (!"EVAL".equals(CommandNames.name(script))) {
       return false;
     }
     String text = CommandNames.exact(script, 1).toLowerCase(Locale.ROOT);
