@@ -146,7 +146,8 @@ final class BatchCall {
       }
       noteServed(lane, pending.subList(0, attempt.replies()));
       doubt = attempt.doubt();
-      if (write != null && isCut(attempt)) {
+      boolean cut = write != null && isCut(attempt);
+      if (cut) {
         WriteOutcome fate = fateAfter(lane, attempt);
         if (fate == WriteOutcome.LOST) {
           continue;
@@ -160,7 +161,7 @@ final class BatchCall {
         }
         return;
       }
-      fatal = book(lane, attempt, pending);
+      fatal = book(lane, attempt, pending, cut);
       pending = pending();
     }
     settle(fatal);
@@ -212,9 +213,11 @@ final class BatchCall {
   }
 
   /**
+   * @param counted whether the attempt already counts as failed
    * @return a failure that no repeat can mend, or {@code null}
    */
-  private RuntimeException book(Lane lane, BatchAttempt attempt, List<QueuedCommand<?>> pending) {
+  private RuntimeException book(
+      Lane lane, BatchAttempt attempt, List<QueuedCommand<?>> pending, boolean counted) {
     RuntimeException failure = attempt.failure();
     Failure kind = failure == null ? null : FailureClassifier.classify(failure, null);
     List<QueuedCommand<?>> answered = pending.subList(0, attempt.replies());
@@ -230,22 +233,26 @@ final class BatchCall {
       return null;
     }
     last = failure;
-    NodeFault why = Attempt.book(lane, failure, context.trouble());
-    if (kind == Failure.FATAL) {
-      return failure;
-    }
-
     if (!rounds.hasReadLimits()) {
       // Commands that are sent again may be the cause of the failure in a pipeline with writes too.
       rounds.ofRead(
           pending.stream()
               .map(c -> ReadCost.of(c.command().getArguments()))
               .reduce(ReadCost.QUICK, ReadCost::and));
+      if (counted) {
+        rounds.applyReadLimits(lane, failure);
+      }
     }
-    rounds.failed(lane, failure, why);
-    if (ledger.pending().length > 0) {
-      String reason = intent == CommandIntent.ANY_NODE ? "read" : kind.label();
-      rounds.countRetry(reason, CallWatch.PIPELINE);
+    if (!counted) {
+      NodeFault why = Attempt.book(lane, failure, context.trouble());
+      if (kind == Failure.FATAL) {
+        return failure;
+      }
+      rounds.failed(lane, failure, why);
+    }
+    if (ledger.pending().length > 0 && !rounds.isExhausted()) {
+      boolean anyNode = intent == CommandIntent.ANY_NODE;
+      rounds.countRetry(kind.retryReason(anyNode, ledger.mayApplyTwice()), CallWatch.PIPELINE);
     }
     return null;
   }

@@ -92,6 +92,11 @@ final class BatchLedger {
     return pending.clone();
   }
 
+  /** Returns whether a pending write may already have been applied. */
+  boolean mayApplyTwice() {
+    return Arrays.stream(pending).anyMatch(command -> maybeApplied[command]);
+  }
+
   Verdict verdict(int command) {
     return verdicts[command];
   }

@@ -358,25 +358,30 @@ public final class CandidateRounds {
     return passes;
   }
 
-  /**
-   * Counts a failed attempt, and decides what its kind means for the next one.
-   *
-   * @return whether there may be another one
-   */
-  public boolean failed(Lane lane, RuntimeException failure, NodeFault why) {
+  /** Counts a failed attempt, and decides what its kind means for the next one. */
+  public void failed(Lane lane, RuntimeException failure, NodeFault why) {
     if (earlyEnd.endsByInterrupt(lane.pool(), failure)) {
-      return true; // The wait for the next attempt throws.
+      return; // The wait for the next attempt throws.
     }
     noteTrouble();
     // Passing over a replica early must not use up an attempt that Jedis would have completed.
     if (replicaMillis(lane) == 0 || !read.gaveUpOn(lane, failure)) {
       state.failed(failure);
-      if (read != null && !read.allowsRetry(lane, failure, why)) {
-        state.giveUp();
-      }
+      applyReadLimits(lane, failure);
     }
     leave(lane, failure, why);
-    return !state.isExhausted();
+  }
+
+  /** Ends a call whose reads must not run again after this failure. */
+  public void applyReadLimits(Lane lane, RuntimeException failure) {
+    if (read != null && !read.allowsRetry(lane, failure, FailureClassifier.trouble(failure))) {
+      state.giveUp();
+    }
+  }
+
+  /** Returns whether the failures so far allow no further attempt. */
+  public boolean isExhausted() {
+    return state.isExhausted();
   }
 
   /** Ends a call whose connection an interrupt has closed. */

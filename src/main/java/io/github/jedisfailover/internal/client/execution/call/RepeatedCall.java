@@ -214,13 +214,10 @@ final class RepeatedCall<T> {
     if (blocked.isPresent() && blocked.get().hasWaited(kind, failure)) {
       rounds.deadline().extend(context.clock().nanos() - attemptStart);
     }
-    String reason = kind.label();
-    if (rounds.intent() == CommandIntent.ANY_NODE) {
-      reason = "read";
-    } else if (kind == Failure.UNKNOWN) {
+    boolean anyNode = rounds.intent() == CommandIntent.ANY_NODE;
+    if (!anyNode && kind == Failure.UNKNOWN) {
       SideEffect effect = SideEffects.of(command.getArguments());
       maybeApplied |= effect != SideEffect.READ;
-      reason = effect == SideEffect.READ ? "read" : "opted-in";
       if (effect == SideEffect.NEVER && Cursors.index(command.getArguments()) > 0) {
         String lost = "was lost with the connection to " + lane.pool().address();
         throw CursorSteps.lost(command.getArguments(), lost, failure);
@@ -229,10 +226,11 @@ final class RepeatedCall<T> {
         throw outcomeUnknown("on " + lane.pool().address());
       }
     }
-    if (!rounds.failed(lane, failure, why)) {
+    rounds.failed(lane, failure, why);
+    if (rounds.isExhausted()) {
       throw givenUp();
     }
-    rounds.countRetry(reason, category());
+    rounds.countRetry(kind.retryReason(anyNode, maybeApplied), category());
   }
 
   /**

@@ -17,8 +17,16 @@ public enum Failure {
     this.label = label;
   }
 
-  /** For metrics. */
-  public String label() {
-    return label;
+  /**
+   * Returns the reason of the following retry in the metrics.
+   *
+   * @param anyNode whether the call is a read that a replica may serve
+   * @param mayApplyTwice whether the retry includes a write that may have been applied
+   */
+  public String retryReason(boolean anyNode, boolean mayApplyTwice) {
+    if (this == UNKNOWN) {
+      return mayApplyTwice ? "opted-in" : "read";
+    }
+    return anyNode ? "read" : label;
   }
 }
