@@ -4,7 +4,6 @@ import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -21,6 +20,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -187,6 +187,7 @@ class ArchitectureTest {
         List.of(
             // A cache of decisions that never change: it neither waits nor is seen from outside.
             "java.util.concurrent.ConcurrentHashMap",
+            ServerError.class.getName(),
             "redis.clients.jedis.CommandArguments",
             "redis.clients.jedis.Protocol",
             "redis.clients.jedis.Protocol$Command",
@@ -369,7 +370,7 @@ class ArchitectureTest {
                     not(
                         resideInAnyPackage(
                             HA + ".internal.base.settings", HA + ".internal.base.jedis")))
-                .and(not(equivalentTo(OptionalModules.class))))
+                .and(not(belongToAnyOf(OptionalModules.class, ServerError.class))))
         .check(OURS);
   }
 

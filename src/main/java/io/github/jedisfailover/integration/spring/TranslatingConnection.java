@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -139,6 +140,6 @@ class TranslatingConnection extends JedisConnection {
     return failure instanceof JedisDataException
         && String.valueOf(failure.getMessage()).startsWith("EXECABORT")
         && Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
-            .anyMatch(error -> String.valueOf(error.getMessage()).contains("READONLY You"));
+            .anyMatch(error -> ServerError.mentionsDemotion(error.getMessage()));
   }
 }

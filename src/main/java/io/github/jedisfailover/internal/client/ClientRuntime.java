@@ -24,6 +24,7 @@ import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnectio
 import io.github.jedisfailover.internal.client.execution.batch.BatchReplay;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.RetryWarmUp;
+import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
@@ -147,6 +148,7 @@ public final class ClientRuntime implements AutoCloseable {
             following,
             touches,
             new DurabilityGuard(source, () -> settings.config().durability()),
+            new ScriptMemory(clock),
             closed::get,
             ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);

@@ -9,7 +9,6 @@ import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
 import io.github.jedisfailover.internal.client.execution.batch.Transactions;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
-import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
@@ -62,10 +61,10 @@ public final class Views {
     this.probes = probes;
     this.cache = cache;
     this.connections = connections;
-    ScriptMemory scripts = new ScriptMemory(context.clock());
-    this.unguarded = new RoutingExecutor(context, scripts, NOTHING);
-    this.batches = new BatchExecutor(context, scripts, this::guard);
-    this.transactions = new Transactions(context, scripts, connections);
+
+    this.unguarded = new RoutingExecutor(context, NOTHING);
+    this.batches = new BatchExecutor(context, this::guard);
+    this.transactions = new Transactions(context, connections);
   }
 
   /** The client's own, by its configuration. */

@@ -10,7 +10,6 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallMessages;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
-import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
@@ -31,10 +30,10 @@ import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -48,7 +47,6 @@ final class BatchCall {
           + " must not run twice";
 
   private final CallContext context;
-  private final ScriptMemory scripts;
   private final CommandIntent intent;
   private final List<QueuedCommand<?>> commands;
   private final CandidateRounds rounds;
@@ -62,12 +60,10 @@ final class BatchCall {
 
   BatchCall(
       CallContext context,
-      ScriptMemory scripts,
       CandidateRounds rounds,
       CommandIntent intent,
       List<QueuedCommand<?>> commands) {
     this.context = context;
-    this.scripts = scripts;
     this.rounds = rounds;
     this.intent = intent;
     this.commands = commands;
@@ -135,7 +131,7 @@ final class BatchCall {
       if (trace != null) {
         trace.at(lane.pool());
       }
-      BatchAttempt attempt = BatchAttempt.run(lane, pending, scripts, rounds, write);
+      BatchAttempt attempt = BatchAttempt.run(lane, pending, context.scripts(), rounds, write);
       error = attempt.error();
       if (attempt.failure() instanceof TooStaleException) {
         rounds.skip(lane);
@@ -222,7 +218,8 @@ final class BatchCall {
     Failure kind = failure == null ? null : FailureClassifier.classify(failure, null);
     List<QueuedCommand<?>> answered = pending.subList(0, attempt.replies());
     for (QueuedCommand<?> command : answered) {
-      if (said(command) != BatchLedger.Reply.ANSWER && failure == null) {
+      ReplyEffect effect = effectOf(command);
+      if (failure == null && (effect.allowsRetry() || effect.isMidway())) {
         failure = (JedisDataException) command.reply();
         kind = Failure.REFUSED;
       }
@@ -281,44 +278,28 @@ final class BatchCall {
     List<BatchLedger.Reply> replies = new ArrayList<>(answered.size());
     boolean demoted = false;
     for (QueuedCommand<?> command : answered) {
-      boolean refused = isRefusedByReplica(command);
-      CommandArguments arguments = command.command().getArguments();
-      boolean noEffect =
-          demoted
-              && !refused
-              && scripts.knowsWithoutMessages(arguments)
-              && rounds.awaitReplaced(node);
-      replies.add(noEffect ? BatchLedger.Reply.REFUSAL : reply(command));
-      demoted |= refused;
+      ReplyEffect effect = effectOf(command);
+      if (demoted) {
+        ReplyEffect atReplica =
+            effect.atReplica(context.scripts().withText(command.command().getArguments()));
+        effect = atReplica != effect && rounds.awaitReplaced(node) ? atReplica : effect;
+      }
+      replies.add(reply(command, effect));
+      demoted |= effect.isDemotion();
     }
     return replies;
   }
 
-  private static boolean isRefusedByReplica(QueuedCommand<?> command) {
-    return command.reply() instanceof JedisDataException error
-        && FailureClassifier.isDemotion(error, command.command().getArguments());
+  private ReplyEffect effectOf(QueuedCommand<?> command) {
+    return context.effectOf(command.reply(), command.command().getArguments());
   }
 
   /** One that may not last tells no more than none. */
-  private BatchLedger.Reply reply(QueuedCommand<?> command) {
-    BatchLedger.Reply said = said(command);
-    boolean rejected =
-        command.reply() instanceof JedisDataException error
-            && FailureClassifier.wasRejected(error, command.command().getArguments());
-    boolean doubtful = doubt != null && !rejected && isWrite(command);
-    return doubtful ? BatchLedger.Reply.DOUBTFUL : said;
-  }
-
-  private BatchLedger.Reply said(QueuedCommand<?> command) {
-    if (!(command.reply() instanceof JedisDataException error)) {
-      return BatchLedger.Reply.ANSWER;
+  private BatchLedger.Reply reply(QueuedCommand<?> command, ReplyEffect effect) {
+    if (effect.isMidway() || doubt != null && effect.mayHaveRun() && isWrite(command)) {
+      return BatchLedger.Reply.DOUBTFUL;
     }
-    return switch (FailureClassifier.classify(
-        error, scripts.withText(command.command().getArguments()))) {
-      case REFUSED -> BatchLedger.Reply.REFUSAL;
-      case UNKNOWN -> BatchLedger.Reply.DOUBTFUL;
-      case NOT_SENT, FATAL -> BatchLedger.Reply.ANSWER;
-    };
+    return effect.allowsRetry() ? BatchLedger.Reply.REFUSAL : BatchLedger.Reply.ANSWER;
   }
 
   private void settle(RuntimeException fatal) {
@@ -344,7 +325,7 @@ final class BatchCall {
         default -> answered++;
       }
       if (failure == null) {
-        demotion = isRefusedByReplica(command) ? (JedisDataException) command.reply() : demotion;
+        demotion = effectOf(command).isDemotion() ? (JedisDataException) command.reply() : demotion;
         command.settle();
       } else {
         first = first == null ? failure : first;

@@ -4,7 +4,6 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
-import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
@@ -28,7 +27,6 @@ public final class BatchExecutor {
   private final CommandClassifier classifier;
   private final AtomicInteger turns;
   private final CallContext context;
-  private final ScriptMemory scripts;
   private final CallRetry retry;
   private final SessionState session;
   private final Function<ReadFrom, ReadGuard> guards;
@@ -36,13 +34,11 @@ public final class BatchExecutor {
   /**
    * @param guards of reads by a policy; {@code null} for those that need none
    */
-  public BatchExecutor(
-      CallContext context, ScriptMemory scripts, Function<ReadFrom, ReadGuard> guards) {
+  public BatchExecutor(CallContext context, Function<ReadFrom, ReadGuard> guards) {
     this(
         new CommandClassifier(),
         new AtomicInteger(),
         context,
-        scripts,
         new CallRetry(context),
         null,
         guards);
@@ -52,14 +48,12 @@ public final class BatchExecutor {
       CommandClassifier classifier,
       AtomicInteger turns,
       CallContext context,
-      ScriptMemory scripts,
       CallRetry retry,
       SessionState session,
       Function<ReadFrom, ReadGuard> guards) {
     this.classifier = classifier;
     this.turns = turns;
     this.context = context;
-    this.scripts = scripts;
     this.retry = retry;
     this.session = session;
     this.guards = guards;
@@ -67,20 +61,20 @@ public final class BatchExecutor {
 
   /** Shares everything but where reads go and what is repeated. */
   public BatchExecutor view(CallContext own) {
-    return new BatchExecutor(classifier, turns, own, scripts, retry.of(own), session, guards);
+    return new BatchExecutor(classifier, turns, own, retry.of(own), session, guards);
   }
 
   /** The same for a session, which is told of each batch that may have written. */
   public BatchExecutor of(SessionState other) {
-    return new BatchExecutor(classifier, turns, context, scripts, retry, other, guards);
+    return new BatchExecutor(classifier, turns, context, retry, other, guards);
   }
 
   /** Sends nothing yet. */
   public <T> QueuedCommand<T> queue(CommandObject<T> command) {
-    scripts.note(command.getArguments());
+    context.scripts().note(command.getArguments());
     boolean reads =
         classifier.classify(command.getArguments()) == CommandIntent.ANY_NODE
-            || scripts.knowsReadOnly(command.getArguments());
+            || context.scripts().knowsReadOnly(command.getArguments());
     return new QueuedCommand<>(command, reads ? CommandIntent.ANY_NODE : CommandIntent.MASTER_ONLY);
   }
 
@@ -134,7 +128,7 @@ public final class BatchExecutor {
       rounds.ofMasterReads(session != null);
     }
     try {
-      BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
+      BatchCall call = new BatchCall(context, rounds, intent, commands);
       prepare.accept(call);
       run(call, commands);
     } finally {

@@ -8,7 +8,6 @@ import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableExchange;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
-import io.github.jedisfailover.internal.client.execution.failure.EarlyMessages;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
@@ -26,6 +25,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +51,6 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
  * Not thread-safe.
  */
 final class PinnedTransaction extends AbstractTransaction {
-  private static final String ABORTED_BY = "EXECABORT Transaction discarded because of: ";
-
   private static final String IN_PART =
       "Transaction applied in part: a demoted master refused the writes of a script, but ran another command that must not run twice";
   private static final CommandObject<String> UNWATCH =
@@ -60,7 +58,6 @@ final class PinnedTransaction extends AbstractTransaction {
 
   private final CallContext context;
   private final CommandClassifier classifier;
-  private final ScriptMemory scripts;
   private final NodeConnection connection;
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
@@ -75,13 +72,11 @@ final class PinnedTransaction extends AbstractTransaction {
   PinnedTransaction(
       CallContext context,
       CommandClassifier classifier,
-      ScriptMemory scripts,
       CommandObjects commandObjects,
       NodeConnection connection) {
     super(commandObjects);
     this.context = context;
     this.classifier = classifier;
-    this.scripts = scripts;
     this.connection = connection;
     connection.checkedBy(null, false); // each exchange has a look-out of its own
   }
@@ -126,7 +121,7 @@ final class PinnedTransaction extends AbstractTransaction {
 
   @Override
   protected <T> Response<T> appendCommand(CommandObject<T> command) {
-    scripts.note(command.getArguments());
+    context.scripts().note(command.getArguments());
     if (inMulti) {
       Response<T> response = new Response<>(command.getBuilder());
       commands.add(command);
@@ -138,7 +133,7 @@ final class PinnedTransaction extends AbstractTransaction {
     try {
       return answered(atOnce(command, reads));
     } catch (JedisNoScriptException e) {
-      CommandObject<T> healed = scripts.healed(command, e);
+      CommandObject<T> healed = context.scripts().healed(command, e);
       return healed == null ? answered(e) : appendCommand(healed);
     } catch (JedisDataException e) {
       return answered(e);
@@ -184,7 +179,8 @@ final class PinnedTransaction extends AbstractTransaction {
       }
       throw unknown(name + " before MULTI", e);
     } catch (JedisDataException e) {
-      Failure kind = FailureClassifier.classify(e, scripts.withText(command.getArguments()));
+      Failure kind =
+          FailureClassifier.classify(e, context.scripts().withText(command.getArguments()));
       if (kind == Failure.FATAL) {
         throw e;
       }
@@ -328,7 +324,7 @@ final class PinnedTransaction extends AbstractTransaction {
   }
 
   private List<JedisDataException> queueAtNode() {
-    ScriptMemory.Speller speller = scripts.speller();
+    ScriptMemory.Speller speller = context.scripts().speller();
     send(new CommandArguments(Command.MULTI));
     for (CommandObject<?> command : commands) {
       send(speller.spell(command.getArguments()));
@@ -363,7 +359,7 @@ final class PinnedTransaction extends AbstractTransaction {
     JedisDataException refusal = null;
     for (int i = 0; replies != null && i < replies.size(); i++) {
       if (replies.get(i) instanceof JedisDataException error
-          && FailureClassifier.isDemotion(error, commands.get(i).getArguments())) {
+          && context.effectOf(error, commands.get(i).getArguments()).isDemotion()) {
         refusal = error;
       }
     }
@@ -376,21 +372,16 @@ final class PinnedTransaction extends AbstractTransaction {
     }
     noticeTrouble();
     for (int i = 0; i < replies.size(); i++) {
-      if (!hadNoEffect(commands.get(i).getArguments(), replies.get(i), role.isPresent())) {
+      CommandArguments command = context.scripts().withText(commands.get(i).getArguments());
+      ReplyEffect effect = context.effectOf(replies.get(i), command);
+      effect = role.isPresent() ? effect.atReplica(command) : effect;
+      if (!effect.allowsRetry() && SideEffects.of(command) != SideEffect.READ) {
         throw context
             .watch()
             .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(IN_PART, refusal));
       }
     }
     throw notApplied("the node refused its writes", refusal);
-  }
-
-  private boolean hadNoEffect(CommandArguments command, Object reply, boolean knownReplica) {
-    if (reply instanceof JedisDataException error && FailureClassifier.isDemotion(error, command)) {
-      return !EarlyMessages.arePossibleIn(scripts.withText(command));
-    }
-    return SideEffects.of(command) == SideEffect.READ
-        || knownReplica && scripts.knowsWithoutMessages(command);
   }
 
   private Optional<Progress> role() {
@@ -412,9 +403,7 @@ final class PinnedTransaction extends AbstractTransaction {
     try {
       return (List<?>) receive();
     } catch (JedisDataException e) {
-      String message = String.valueOf(e.getMessage());
-      if (message.startsWith(ABORTED_BY)
-          && FailureClassifier.isRefusal(message.substring(ABORTED_BY.length()))) {
+      if (ReplyEffect.isRefusedTransaction(e.getMessage())) {
         noticeTrouble();
         throw notApplied("the node refused it", e);
       }

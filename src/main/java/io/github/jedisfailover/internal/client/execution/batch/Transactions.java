@@ -10,7 +10,6 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.RetryState;
-import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
@@ -31,7 +30,6 @@ public final class Transactions {
 
   private final CommandClassifier classifier;
   private final CallContext context;
-  private final ScriptMemory scripts;
   private final RoutedConnections connections;
   private final CallRetry retry;
   private final CommitReserve reserve;
@@ -45,11 +43,10 @@ public final class Transactions {
     NodeConnection borrow(long start, Lender lender);
   }
 
-  public Transactions(CallContext context, ScriptMemory scripts, RoutedConnections connections) {
+  public Transactions(CallContext context, RoutedConnections connections) {
     this(
         new CommandClassifier(),
         context,
-        scripts,
         connections,
         new CallRetry(context),
         new CommitReserve(context.clock()),
@@ -59,14 +56,12 @@ public final class Transactions {
   private Transactions(
       CommandClassifier classifier,
       CallContext context,
-      ScriptMemory scripts,
       RoutedConnections connections,
       CallRetry retry,
       CommitReserve reserve,
       CommitReserve keptReserve) {
     this.classifier = classifier;
     this.context = context;
-    this.scripts = scripts;
     this.connections = connections;
     this.retry = retry;
     this.reserve = reserve;
@@ -75,7 +70,7 @@ public final class Transactions {
 
   /** Shares everything but how a function is repeated. */
   public Transactions view(CallContext own, RoutedConnections theirs) {
-    return new Transactions(classifier, own, scripts, theirs, retry.of(own), reserve, keptReserve);
+    return new Transactions(classifier, own, theirs, retry.of(own), reserve, keptReserve);
   }
 
   /** On a connection of the current master. */
@@ -183,7 +178,7 @@ public final class Transactions {
   }
 
   private PinnedTransaction on(NodeConnection connection, CommandObjects commands) {
-    return new PinnedTransaction(context, classifier, scripts, commands, connection);
+    return new PinnedTransaction(context, classifier, commands, connection);
   }
 
   /**

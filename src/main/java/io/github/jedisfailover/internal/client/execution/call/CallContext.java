@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurabilityGu
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import io.github.jedisfailover.internal.client.touch.KeyTouches;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * What all calls of one client share.
@@ -30,6 +32,7 @@ import redis.clients.jedis.CommandArguments;
  * @param following told of what is learned from Redis
  * @param touches is notified of the reads that the master has not served
  * @param writes has callers told of a write what will last
+ * @param scripts has the texts of the scripts that the client has sent
  * @param closed whether the client was closed
  * @param terms of a view, or the client's own
  */
@@ -44,6 +47,7 @@ public record CallContext(
     CausalReads following,
     KeyTouches touches,
     DurabilityGuard writes,
+    ScriptMemory scripts,
     BooleanSupplier closed,
     ViewOptions terms)
     implements CallScope {
@@ -58,6 +62,13 @@ public record CallContext(
     return retries.get();
   }
 
+  @Override
+  public ReplyEffect effectOf(Object reply, CommandArguments command) {
+    return reply instanceof JedisDataException error
+        ? ReplyEffect.of(error.getMessage(), scripts.withText(command))
+        : ReplyEffect.ANSWERED;
+  }
+
   /** Notes that a node has run a command without an error. */
   public void served(Lane lane, CommandArguments command, Object reply, long now) {
     if (lane.isReplica()) {
@@ -69,7 +80,7 @@ public record CallContext(
   public CallContext with(RouteSource others) {
     return new CallContext(
         settings, retries, others, topology, trouble, clock, watch, following, touches, writes,
-        closed, terms);
+        scripts, closed, terms);
   }
 
   /** The same for the calls of a view. */
@@ -85,6 +96,7 @@ public record CallContext(
         following,
         touches,
         own.durability() == null ? writes : writes.keeping(own.durability()),
+        scripts,
         closed,
         own);
   }

@@ -39,7 +39,6 @@ final class RepeatedCall<T> {
   private static final Log log = Log.of(RepeatedCall.class);
 
   private final CallContext context;
-  private final ScriptMemory scripts;
   private final SessionState session;
   private final CommandObject<T> command;
   private final CandidateRounds rounds;
@@ -60,7 +59,6 @@ final class RepeatedCall<T> {
    */
   RepeatedCall(
       CallContext context,
-      ScriptMemory scripts,
       SessionState session,
       CommandObject<T> command,
       CandidateRounds rounds,
@@ -68,7 +66,6 @@ final class RepeatedCall<T> {
       CallTrace trace,
       DurableWrite write) {
     this.context = context;
-    this.scripts = scripts;
     this.session = session;
     this.command = command;
     this.rounds = rounds;
@@ -197,7 +194,8 @@ final class RepeatedCall<T> {
       lane.released();
       return;
     }
-    Failure kind = FailureClassifier.classify(failure, scripts.withText(command.getArguments()));
+    Failure kind =
+        FailureClassifier.classify(failure, context.scripts().withText(command.getArguments()));
     if (kind == Failure.FATAL && failure instanceof JedisDataException) {
       lane.answered(); // A script's own error says nothing about the node, whatever its text.
       if (!rounds.passesToMaster(lane, failure)) {

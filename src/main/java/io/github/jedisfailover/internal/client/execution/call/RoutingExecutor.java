@@ -35,7 +35,6 @@ public final class RoutingExecutor implements CommandExecutor {
   private final CommandClassifier classifier;
   private final AtomicInteger turns;
   private final CallContext context;
-  private final ScriptMemory scripts;
   private final CallRetry retry;
   private final ReadGuard guard;
   private final DurabilityGuard writes;
@@ -47,12 +46,11 @@ public final class RoutingExecutor implements CommandExecutor {
   /**
    * @param onClose closes the client; {@code UnifiedJedis.close()} closes nothing but its executor
    */
-  public RoutingExecutor(CallContext context, ScriptMemory scripts, Runnable onClose) {
+  public RoutingExecutor(CallContext context, Runnable onClose) {
     this(
         new CommandClassifier(),
         new AtomicInteger(),
         context,
-        scripts,
         new CallRetry(context),
         null,
         null,
@@ -64,7 +62,6 @@ public final class RoutingExecutor implements CommandExecutor {
       CommandClassifier classifier,
       AtomicInteger turns,
       CallContext context,
-      ScriptMemory scripts,
       CallRetry retry,
       ReadGuard guard,
       SessionState session,
@@ -73,7 +70,6 @@ public final class RoutingExecutor implements CommandExecutor {
     this.classifier = classifier;
     this.turns = turns;
     this.context = context;
-    this.scripts = scripts;
     this.retry = retry;
     this.guard = guard;
     this.writes = context.writes();
@@ -97,7 +93,7 @@ public final class RoutingExecutor implements CommandExecutor {
       CachedReads cached,
       Runnable whenClosed) {
     return new RoutingExecutor(
-        classifier, turns, own, scripts, retry.of(own), reads, writes, cached, whenClosed);
+        classifier, turns, own, retry.of(own), reads, writes, cached, whenClosed);
   }
 
   @Override
@@ -116,9 +112,10 @@ public final class RoutingExecutor implements CommandExecutor {
   private <T> T execute(CommandObject<T> asked, CallTrace trace) {
     long start = context.clock().nanos();
     CommandObject<T> command = Blocked.patient(asked);
-    scripts.note(command.getArguments());
+    context.scripts().note(command.getArguments());
     CommandIntent intent = classifier.classify(command.getArguments());
-    if (intent == CommandIntent.MASTER_ONLY && scripts.knowsReadOnly(command.getArguments())) {
+    if (intent == CommandIntent.MASTER_ONLY
+        && context.scripts().knowsReadOnly(command.getArguments())) {
       intent = CommandIntent.ANY_NODE; // a replica without the script is told its text
     }
     CachedReply cached = cache == null ? null : cache.read(command, intent, start, trace);
@@ -132,7 +129,7 @@ public final class RoutingExecutor implements CommandExecutor {
               ? read(command, start, trace)
               : run(command, intent, start, trace);
         } catch (JedisNoScriptException e) {
-          command = scripts.healed(command, e); // the node ran nothing
+          command = context.scripts().healed(command, e); // the node ran nothing
           if (command == null) {
             throw e;
           }
@@ -293,7 +290,7 @@ public final class RoutingExecutor implements CommandExecutor {
       write = writes.write(context, rounds.deadline());
       rounds.ofDurableWrite();
     }
-    return new RepeatedCall<>(context, scripts, session, command, rounds, start, trace, write);
+    return new RepeatedCall<>(context, session, command, rounds, start, trace, write);
   }
 
   @Override

@@ -1,16 +1,15 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.Locale;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
@@ -73,17 +72,6 @@ public final class ScriptMemory {
     return text == null ? arguments : spelt(arguments, text);
   }
 
-  /** Whether it is a script with a known text, and neither text nor arguments name PUBLISH. */
-  public boolean knowsWithoutMessages(CommandArguments arguments) {
-    CommandArguments withText = withText(arguments);
-    boolean without = withText.getCommand() == Command.EVAL;
-    for (Iterator<Rawable> all = withText.iterator(); without && all.hasNext(); ) {
-      String argument = new String(all.next().getRaw(), StandardCharsets.ISO_8859_1);
-      without = !argument.toLowerCase(Locale.ROOT).contains("publish");
-    }
-    return without;
-  }
-
   /**
    * The same call with the script's text, if the failure says that the node does not know it.
    *
@@ -93,7 +81,8 @@ public final class ScriptMemory {
     CommandArguments arguments = command.getArguments();
     byte[] text = byDigest(arguments) ? text(arguments) : null;
     CommandArguments withText = text == null ? null : spelt(arguments, text);
-    return withText != null && FailureClassifier.isUnknownScript(failure, withText)
+    return withText != null
+            && ReplyEffect.of(failure.getMessage(), withText) == ReplyEffect.REJECTED
         ? new CommandObject<>(withText, command.getBuilder())
         : null;
   }

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 
 /** The settings and services of a client or view that a durable write needs. */
 @NullMarked
@@ -45,6 +48,9 @@ public interface CallScope {
 
   /** Whether each attempt ends at the call's deadline instead of at the socket timeout. */
   boolean isLimited();
+
+  /** Judges a value or an error reply, with the script's text if the client knows it. */
+  ReplyEffect effectOf(@Nullable Object reply, CommandArguments command);
 
   /** Returns the deadline of a call that began at this time. */
   default Deadline deadline(long start) {

@@ -43,7 +43,7 @@ public final class DurableWrite implements WriteCheck {
   private final Deadline deadline;
   // The state of the current attempt:
   private @Nullable NodePool master;
-  private WriteSummary writes = new WriteSummary();
+  private WriteSummary writes;
   private long leftAtStart;
   private OptionalLong leaseEnd = OptionalLong.empty();
   private @Nullable Position before; // The master's position before the write, if known.
@@ -58,6 +58,7 @@ public final class DurableWrite implements WriteCheck {
     this.context = context;
     this.durability = durability;
     this.deadline = deadline;
+    this.writes = new WriteSummary(context);
   }
 
   /** Returns why the write must not be sent now, or null if it may. */
@@ -260,7 +261,7 @@ public final class DurableWrite implements WriteCheck {
   /** Resets the state for an attempt on this master. */
   public void at(NodePool node) {
     master = node;
-    writes = new WriteSummary();
+    writes = new WriteSummary(context);
     leftAtStart = deadline.leftNanos();
     leaseEnd = OptionalLong.empty();
     renewLease();

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
-import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -15,16 +15,21 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Summarizes the writes of one attempt and their replies in constant memory, and decides whether
- * {@code WAIT} needs a trace (see {@link WaitCommand}). Pure, and not thread-safe.
+ * {@code WAIT} needs a trace (see {@link WaitCommand}). Not thread-safe.
  */
 @NullMarked
 final class WriteSummary {
+  private final CallScope context;
   private @Nullable CommandArguments last;
   private long writes;
   private long refused;
   private boolean traced = true;
   private boolean mayBlock;
   private boolean traceMissing;
+
+  WriteSummary(CallScope context) {
+    this.context = context;
+  }
 
   /**
    * Takes each command before it is sent.
@@ -53,7 +58,7 @@ final class WriteSummary {
   void replied(@Nullable Object reply) {
     if (reply instanceof JedisDataException error) {
       refused += isDemotion(error) ? 1 : 0;
-      traceMissing |= writes > 1 || !FailureClassifier.wasRejected(error, last);
+      traceMissing |= writes > 1 || effectOf(error).mayHaveRun();
     } else {
       // Redis replicates the pop of a blocked client without moving the offset that WAIT uses.
       traceMissing |= mayBlock && !tookNothing(reply);
@@ -66,7 +71,12 @@ final class WriteSummary {
 
   /** Whether the reply is the refusal of a replica. */
   boolean isDemotion(JedisDataException error) {
-    return FailureClassifier.isDemotion(error, last);
+    return effectOf(error).isDemotion();
+  }
+
+  /** Only the last write is kept, so it stands in for the command of each reply. */
+  private ReplyEffect effectOf(@Nullable Object reply) {
+    return last == null ? ReplyEffect.ANSWERED : context.effectOf(reply, last);
   }
 
   /** Whether a command may have waited at the server. */
@@ -94,9 +104,7 @@ final class WriteSummary {
     if (!mayHaveRun()) {
       return true;
     }
-    return writes == 1
-        && reply instanceof JedisDataException error
-        && FailureClassifier.wasRejected(error, last);
+    return writes == 1 && !effectOf(reply).mayHaveRun();
   }
 
   /** The last write; only valid if {@link #mayHaveRun}. */

@@ -178,7 +178,7 @@ public final class NodeEvidence {
   /** Records an error reply. A script can imitate {@code READONLY}, which costs one role check. */
   public void sawError(JedisDataException error) {
     ServerError kind = ServerError.of(error);
-    if (String.valueOf(error.getMessage()).contains("READONLY ")) {
+    if (ServerError.mentionsDemotion(error.getMessage())) {
       sawReplica();
     } else if (kind == ServerError.NOREPLICAS
         || kind == ServerError.OOM

@@ -1,18 +1,21 @@
-package io.github.jedisfailover.internal.client.execution.failure;
+package io.github.jedisfailover.internal.client.routing.retry;
 
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.Rawable;
 
 /**
  * Decides whether a script may publish a message before its first write. A replica delivers that
  * message and then refuses the write, so a retry would deliver it twice. Pure.
  */
 @NullMarked
-public final class EarlyMessages {
+final class EarlyMessages {
   private static final String PUBLISH = "publish";
 
   /** With these, a call may run before one that stands earlier in the text. */
@@ -23,7 +26,7 @@ public final class EarlyMessages {
   private EarlyMessages() {}
 
   /** Returns {@code false} for a script whose text is not in the command. */
-  public static boolean arePossibleIn(CommandArguments script) {
+  static boolean arePossibleIn(CommandArguments script) {
     if (!"EVAL".equals(CommandNames.name(script))) {
       return false;
     }
@@ -39,6 +42,16 @@ public final class EarlyMessages {
       }
     }
     return false;
+  }
+
+  /** Returns whether the command has a script's text, and no argument mentions PUBLISH. */
+  static boolean isScriptWithoutMessages(CommandArguments command) {
+    boolean without = command.getCommand() == Command.EVAL;
+    for (Iterator<Rawable> all = command.iterator(); without && all.hasNext(); ) {
+      String argument = new String(all.next().getRaw(), StandardCharsets.ISO_8859_1);
+      without = !argument.toLowerCase(Locale.ROOT).contains(PUBLISH);
+    }
+    return without;
   }
 
   private static boolean isPublish(byte[] argument) {
