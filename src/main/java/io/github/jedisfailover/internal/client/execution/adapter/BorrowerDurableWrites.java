@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
-import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -110,6 +110,6 @@ final class BorrowerDurableWrites implements WriteCheck {
     if (reply instanceof List<?> replies) {
       write.reportRefusals(replies);
     }
-    WriteOutcomeLookup.confirm(context, write, reply);
+    new WriteRecovery(context).confirm(write, reply);
   }
 }

@@ -10,13 +10,12 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallMessages;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
-import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
@@ -51,6 +50,7 @@ final class BatchCall {
   private final List<QueuedCommand<?>> commands;
   private final CandidateRounds rounds;
   private final DurableWrite write; // null if no reply need last
+  private final WriteRecovery recovery;
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
   private String where = "no node";
@@ -67,6 +67,7 @@ final class BatchCall {
     this.rounds = rounds;
     this.intent = intent;
     this.commands = commands;
+    this.recovery = new WriteRecovery(context);
     this.write =
         context.writes().isAsked() && commands.stream().anyMatch(BatchCall::isWrite)
             ? context.writes().write(context, rounds.deadline())
@@ -142,10 +143,13 @@ final class BatchCall {
       }
       noteServed(lane, pending.subList(0, attempt.replies()));
       doubt = attempt.doubt();
-      boolean cut = write != null && isCut(attempt);
+      boolean cut = attempt.sent() > 0 && WriteRecovery.isInDoubt(write, attempt.failure());
       if (cut) {
-        WriteOutcome fate = fateAfter(lane, attempt);
+        last = attempt.failure() == null ? doubt.cause() : attempt.failure();
+        recovery.count(rounds, lane, last);
+        WriteOutcome fate = recovery.outcomeOf(write, rounds);
         if (fate == WriteOutcome.LOST) {
+          context.watch().metrics().retried("lost", CallWatch.PIPELINE);
           continue;
         }
         doubt = fate == WriteOutcome.KEPT ? write.unconfirmed() : doubt;
@@ -188,26 +192,6 @@ final class BatchCall {
     return read.hasArrived() && rounds.passesToMaster(lane, read.reply());
   }
 
-  /** Whether the master was lost before it could confirm what it was sent. */
-  private boolean isCut(BatchAttempt attempt) {
-    RuntimeException failure = attempt.failure();
-    return failure == null
-        ? write.isCut()
-        : error == null
-            && attempt.sent() > 0
-            && FailureClassifier.classify(failure, null) == Failure.UNKNOWN;
-  }
-
-  private WriteOutcome fateAfter(Lane lane, BatchAttempt attempt) {
-    last = attempt.failure() == null ? doubt.cause() : attempt.failure();
-    rounds.failed(lane, last, Attempt.book(lane, last, context.trouble()));
-    WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
-    if (fate == WriteOutcome.LOST) {
-      context.watch().metrics().retried("lost", CallWatch.PIPELINE);
-    }
-    return fate;
-  }
-
   /**
    * @param counted whether the attempt already counts as failed
    * @return a failure that no repeat can mend, or {@code null}
@@ -230,6 +214,10 @@ final class BatchCall {
       return null;
     }
     last = failure;
+    if (kind == Failure.FATAL) {
+      Attempt.book(lane, failure, context.trouble());
+      return failure;
+    }
     if (!rounds.hasReadLimits()) {
       // Commands that are sent again may be the cause of the failure in a pipeline with writes too.
       rounds.ofRead(
@@ -241,11 +229,7 @@ final class BatchCall {
       }
     }
     if (!counted) {
-      NodeFault why = Attempt.book(lane, failure, context.trouble());
-      if (kind == Failure.FATAL) {
-        return failure;
-      }
-      rounds.failed(lane, failure, why);
+      recovery.count(rounds, lane, failure);
     }
     if (ledger.pending().length > 0 && !rounds.isExhausted()) {
       boolean anyNode = intent == CommandIntent.ANY_NODE;

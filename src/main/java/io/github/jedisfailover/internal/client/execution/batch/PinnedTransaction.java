@@ -5,7 +5,7 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
-import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
 import io.github.jedisfailover.internal.client.execution.durability.DurableExchange;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
@@ -51,6 +51,7 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
  * Not thread-safe.
  */
 final class PinnedTransaction extends AbstractTransaction {
+  private static final String LOST = "its master failed before replicating it";
   private static final String IN_PART =
       "Transaction applied in part: a demoted master refused the writes of a script, but ran another command that must not run twice";
   private static final CommandObject<String> UNWATCH =
@@ -59,6 +60,7 @@ final class PinnedTransaction extends AbstractTransaction {
   private final CallContext context;
   private final CommandClassifier classifier;
   private final NodeConnection connection;
+  private final WriteRecovery recovery;
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
   private DurableExchange durable; // null unless a durable EXEC is under way
@@ -78,6 +80,7 @@ final class PinnedTransaction extends AbstractTransaction {
     this.context = context;
     this.classifier = classifier;
     this.connection = connection;
+    this.recovery = new WriteRecovery(context);
     connection.checkedBy(null, false); // each exchange has a look-out of its own
   }
 
@@ -169,7 +172,12 @@ final class PinnedTransaction extends AbstractTransaction {
     String name = CommandNames.name(command.getArguments());
     DurableWrite write = guarded(name, DataWrites.contain(command.getArguments()));
     try {
-      return write == null ? connection.executeCommand(command) : confirmed(write, command);
+      return write == null
+          ? connection.executeCommand(command)
+          : write.run(node(), connection, command);
+    } catch (WaitReplyLostException cut) {
+      recovery.confirm(write, cut.reply());
+      return cut.replay();
     } catch (NotAppliedException | OutcomeUnknownException e) {
       throw e;
     } catch (JedisConnectionException e) {
@@ -189,15 +197,6 @@ final class PinnedTransaction extends AbstractTransaction {
         throw unknown(name + " before MULTI", e);
       }
       throw notApplied(name + " was refused", e);
-    }
-  }
-
-  private <T> T confirmed(DurableWrite write, CommandObject<T> command) {
-    try {
-      return write.run(node(), connection, command);
-    } catch (WaitReplyLostException cut) {
-      WriteOutcomeLookup.confirm(context, write, cut.reply());
-      return cut.replay();
     }
   }
 
@@ -287,8 +286,8 @@ final class PinnedTransaction extends AbstractTransaction {
       context.watch().wrote(node(), start);
       List<Object> answers = answers(replies);
       if (write != null) {
-        if (write.isCut()) {
-          refuseIfLost(write, null);
+        if (write.isCut() && recovery.outcomeOf(write, "EXEC") == WriteOutcome.LOST) {
+          throw notApplied(LOST, null);
         }
         write.confirm(answers, "EXEC", CallWatch.TRANSACTION);
       }
@@ -392,13 +391,6 @@ final class PinnedTransaction extends AbstractTransaction {
     }
   }
 
-  /** The next master may show that it will never have it. */
-  private void refuseIfLost(DurableWrite write, RuntimeException cause) {
-    if (WriteOutcomeLookup.find(context, write, "EXEC") == WriteOutcome.LOST) {
-      throw notApplied("its master failed before replicating it", cause);
-    }
-  }
-
   private List<?> executed(List<JedisDataException> queueErrors, DurableWrite write) {
     try {
       return (List<?>) receive();
@@ -411,8 +403,8 @@ final class PinnedTransaction extends AbstractTransaction {
       throw e;
     } catch (JedisConnectionException e) {
       noticeTrouble();
-      if (write != null) {
-        refuseIfLost(write, e);
+      if (write != null && recovery.outcomeOf(write, "EXEC") == WriteOutcome.LOST) {
+        throw notApplied(LOST, e);
       }
       throw unknown("EXEC", e);
     }

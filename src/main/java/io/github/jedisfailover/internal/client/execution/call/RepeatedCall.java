@@ -11,7 +11,6 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableWrite
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
@@ -45,6 +44,7 @@ final class RepeatedCall<T> {
   private final Optional<Blocked<T>> blocked;
   private final CallTrace trace;
   private final DurableWrite write;
+  private final WriteRecovery recovery;
   private long attemptStart;
   private RuntimeException last;
   private boolean maybeApplied;
@@ -72,6 +72,7 @@ final class RepeatedCall<T> {
     this.attemptStart = start;
     this.trace = trace;
     this.write = write;
+    this.recovery = new WriteRecovery(context);
     this.blocked = Blocked.of(command, start);
   }
 
@@ -123,9 +124,7 @@ final class RepeatedCall<T> {
         last = e;
         rounds.skip(lane);
       } catch (RuntimeException e) {
-        if (write == null || !isCut(e)) {
-          failedAt(lane, e);
-        } else if (fateAfter(lane, e) == WriteOutcome.KEPT) {
+        if (failedAt(lane, e)) {
           return confirmed(e);
         }
       }
@@ -148,34 +147,6 @@ final class RepeatedCall<T> {
             .run(rounds.guard(), write);
   }
 
-  private boolean isCut(RuntimeException failure) {
-    return FailureClassifier.classify(failure, command.getArguments()) == Failure.UNKNOWN;
-  }
-
-  /**
-   * Of a write that is to last, and whose master did not live to confirm it: the next one may show
-   * what became of it.
-   *
-   * @throws RuntimeException if the call ends here
-   */
-  private WriteOutcome fateAfter(Lane lane, RuntimeException failure) {
-    NodeFault why = Attempt.book(lane, failure, context.trouble());
-    last = failure;
-    if (blocked.isPresent() && blocked.get().hasWaited(Failure.UNKNOWN, failure)) {
-      rounds.deadline().extend(context.clock().nanos() - attemptStart);
-    }
-    rounds.failed(lane, failure, why);
-    WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
-    if (fate == WriteOutcome.UNKNOWN && !mayRunTwice(lane)) {
-      throw outcomeUnknown("on " + lane.pool().address());
-    }
-    maybeApplied |= fate == WriteOutcome.UNKNOWN;
-    if (fate != WriteOutcome.KEPT) {
-      rounds.countRetry(fate == WriteOutcome.LOST ? "lost" : "opted-in", category());
-    }
-    return fate;
-  }
-
   private T confirmed(RuntimeException failure) {
     if (!(failure instanceof WaitReplyLostException cut)) {
       throw outcomeUnknown("on a master that has failed");
@@ -187,12 +158,13 @@ final class RepeatedCall<T> {
   /**
    * Books a failed attempt.
    *
+   * @return whether the next master has kept the write, which therefore needs no retry
    * @throws RuntimeException if the call ends here
    */
-  void failedAt(Lane lane, RuntimeException failure) {
+  boolean failedAt(Lane lane, RuntimeException failure) {
     if (failure instanceof NotMultiplexedException) {
       lane.released();
-      return;
+      return false;
     }
     Failure kind =
         FailureClassifier.classify(failure, context.scripts().withText(command.getArguments()));
@@ -202,33 +174,47 @@ final class RepeatedCall<T> {
         throw failure;
       }
       last = failure;
-      return;
+      return false;
     }
-    NodeFault why = Attempt.book(lane, failure, context.trouble());
     if (kind == Failure.FATAL) {
+      Attempt.book(lane, failure, context.trouble());
       throw failure;
     }
     last = failure;
     if (blocked.isPresent() && blocked.get().hasWaited(kind, failure)) {
       rounds.deadline().extend(context.clock().nanos() - attemptStart);
     }
-    boolean anyNode = rounds.intent() == CommandIntent.ANY_NODE;
-    if (!anyNode && kind == Failure.UNKNOWN) {
-      SideEffect effect = SideEffects.of(command.getArguments());
-      maybeApplied |= effect != SideEffect.READ;
-      if (effect == SideEffect.NEVER && Cursors.index(command.getArguments()) > 0) {
-        String lost = "was lost with the connection to " + lane.pool().address();
-        throw CursorSteps.lost(command.getArguments(), lost, failure);
-      }
-      if (!mayRunTwice(lane)) {
-        throw outcomeUnknown("on " + lane.pool().address());
-      }
+    recovery.count(rounds, lane, failure);
+    WriteOutcome outcome =
+        WriteRecovery.isInDoubt(write, failure)
+            ? recovery.outcomeOf(write, rounds)
+            : WriteOutcome.UNKNOWN;
+    if (outcome == WriteOutcome.KEPT) {
+      return true;
     }
-    rounds.failed(lane, failure, why);
+    boolean lost = outcome == WriteOutcome.LOST;
+    boolean anyNode = rounds.intent() == CommandIntent.ANY_NODE;
+    if (kind == Failure.UNKNOWN && !anyNode && !lost) {
+      requireRepeatable(lane);
+    }
     if (rounds.isExhausted()) {
       throw givenUp();
     }
-    rounds.countRetry(kind.retryReason(anyNode, maybeApplied), category());
+    rounds.countRetry(lost ? "lost" : kind.retryReason(anyNode, maybeApplied), category());
+    return false;
+  }
+
+  /** Ends a call whose command may have run, unless it may run twice. */
+  private void requireRepeatable(Lane lane) {
+    SideEffect effect = SideEffects.of(command.getArguments());
+    maybeApplied |= effect != SideEffect.READ;
+    if (effect == SideEffect.NEVER && Cursors.index(command.getArguments()) > 0) {
+      String lost = "was lost with the connection to " + lane.pool().address();
+      throw CursorSteps.lost(command.getArguments(), lost, last);
+    }
+    if (!mayRunTwice(lane)) {
+      throw outcomeUnknown("on " + lane.pool().address());
+    }
   }
 
   /**

@@ -46,7 +46,12 @@ public final class RetryWarmUp {
       master.pool().writingSince(); // A change of the master queries this before it wakes callers.
     }
     // These classes cannot run without a node.
-    List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class)
+    List.of(
+            RepeatedCall.class,
+            WriteRecovery.class,
+            CandidateRounds.class,
+            ReadGuard.Call.class,
+            Blocked.class)
         .forEach(RetryWarmUp::link);
   }
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.SentWrite;
+import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
@@ -18,29 +19,53 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Looks up the outcome of a durable write whose master failed before acknowledging it. It compares
- * the offsets around the write with the replication state of the next master.
+ * Counts the failed attempts of one call, and decides whether a write without an acknowledgement
+ * was kept or lost. It compares the offsets around the write with the replication state of the next
+ * master. Not thread-safe.
  */
 @NullMarked
-public final class WriteOutcomeLookup {
-  private WriteOutcomeLookup() {}
+public final class WriteRecovery {
+  private final CallContext context;
+
+  public WriteRecovery(CallContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Returns whether an attempt has left a write whose outcome a master may show.
+   *
+   * @param write null unless the write must be durable
+   * @param failure null if all commands have their replies
+   */
+  public static boolean isInDoubt(
+      @Nullable DurableWrite write, @Nullable RuntimeException failure) {
+    return write != null
+        && (failure == null
+            ? write.isCut()
+            : FailureClassifier.classify(failure, null) == Failure.UNKNOWN);
+  }
+
+  /** Counts a failed attempt for its node and for its call. */
+  public void count(CandidateRounds rounds, Lane lane, RuntimeException failure) {
+    rounds.failed(lane, failure, Attempt.book(lane, failure, context.trouble()));
+  }
 
   /**
    * Waits for a master that shows the outcome, at most until the call's deadline.
    *
-   * @param rounds the call's rounds, which have already recorded the failure of the last master
+   * @param rounds the call's rounds, in which the failure has been counted
    */
-  public static WriteOutcome find(CallContext context, DurableWrite write, CandidateRounds rounds) {
+  public WriteOutcome outcomeOf(DurableWrite write, CandidateRounds rounds) {
     SentWrite sent = write.sent();
     try {
-      return sent.hasOffset() ? askMasters(context, rounds, write, sent) : WriteOutcome.UNKNOWN;
+      return sent.hasOffset() ? askMasters(rounds, write, sent) : WriteOutcome.UNKNOWN;
     } catch (JedisException e) {
       return WriteOutcome.UNKNOWN; // The caller was interrupted. The flag stays set.
     }
   }
 
   /** Looks up the outcome of a write on a borrowed connection, which has no rounds of its own. */
-  public static WriteOutcome find(CallContext context, DurableWrite write, String callName) {
+  public WriteOutcome outcomeOf(DurableWrite write, String callName) {
     long timeout = context.config().callTimeout().toNanos();
     CandidateRounds rounds =
         new CandidateRounds(
@@ -53,7 +78,7 @@ public final class WriteOutcomeLookup {
             null,
             () -> callName);
     try {
-      return find(context, write, rounds);
+      return outcomeOf(write, rounds);
     } finally {
       rounds.end();
     }
@@ -63,15 +88,14 @@ public final class WriteOutcomeLookup {
    * Works like {@link DurableWrite#confirm(Object)}, but first queries the next master if
    * necessary.
    */
-  public static void confirm(CallContext context, DurableWrite write, @Nullable Object reply) {
+  public void confirm(DurableWrite write, @Nullable Object reply) {
     if (write.isCutAfter(reply)) {
-      find(context, write, write.name());
+      outcomeOf(write, write.name());
     }
     write.confirm(reply);
   }
 
-  private static WriteOutcome askMasters(
-      CallContext context, CandidateRounds rounds, DurableWrite write, SentWrite sent) {
+  private WriteOutcome askMasters(CandidateRounds rounds, DurableWrite write, SentWrite sent) {
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
       try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
         connection.limit(rounds.patienceMillis());
@@ -90,16 +114,11 @@ public final class WriteOutcomeLookup {
         if (!FailureClassifier.isRefusal(e.getMessage())) {
           return WriteOutcome.UNKNOWN;
         }
-        failed(context, rounds, lane, e);
+        count(rounds, lane, e);
       } catch (JedisConnectionException e) {
-        failed(context, rounds, lane, e);
+        count(rounds, lane, e);
       }
     }
     return WriteOutcome.UNKNOWN;
-  }
-
-  private static void failed(
-      CallContext context, CandidateRounds rounds, Lane lane, RuntimeException failure) {
-    rounds.failed(lane, failure, Attempt.book(lane, failure, context.trouble()));
   }
 }
