@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.batch;
 
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
@@ -41,10 +42,11 @@ final class BatchAttempt {
       List<QueuedCommand<?>> commands,
       ScriptMemory scripts,
       CandidateRounds rounds,
-      DurableWrite write) {
+      DurableWrite write,
+      Lender lender) {
     BatchAttempt attempt = new BatchAttempt();
     ReadGuard.Call guard = rounds.guard();
-    try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
+    try (NodeConnection connection = Attempt.borrow(lane, rounds, lender)) {
       Attempt.limit(lane, connection, rounds);
       if (rounds.intent() == CommandIntent.MASTER_ONLY) {
         connection.writingSince(rounds.start());

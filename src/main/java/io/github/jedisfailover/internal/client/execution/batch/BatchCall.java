@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallMessages;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
@@ -17,6 +18,7 @@ import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedW
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -132,8 +134,21 @@ final class BatchCall {
       if (trace != null) {
         trace.at(lane.pool());
       }
-      BatchAttempt attempt = BatchAttempt.run(lane, pending, context.scripts(), rounds, write);
+      BatchAttempt attempt =
+          BatchAttempt.run(
+              lane,
+              pending,
+              context.scripts(),
+              rounds,
+              write,
+              recovery.forNextAttempt(Lender.POOL));
       error = attempt.error();
+      if (attempt.failure() instanceof VerdictRevokedException revoked) {
+        last = revoked;
+        ledger.revokeLost();
+        pending = pending();
+        continue;
+      }
       if (attempt.failure() instanceof TooStaleException) {
         rounds.skip(lane);
         continue;
@@ -149,6 +164,7 @@ final class BatchCall {
         recovery.count(rounds, lane, last);
         WriteOutcome fate = recovery.outcomeOf(write, rounds);
         if (fate == WriteOutcome.LOST) {
+          ledger().lost(attempt.sent());
           context.watch().metrics().retried("lost", CallWatch.PIPELINE);
           continue;
         }

@@ -77,6 +77,7 @@ final class BatchLedger {
   private final Effect[] effects;
   private final Verdict[] verdicts;
   private final boolean[] maybeApplied;
+  private final boolean[] lost; // One master lacks the write, but a later one may have it.
   private int[] pending;
 
   BatchLedger(List<Effect> effects) {
@@ -84,6 +85,7 @@ final class BatchLedger {
     this.verdicts = new Verdict[this.effects.length];
     Arrays.fill(verdicts, Verdict.PENDING);
     this.maybeApplied = new boolean[this.effects.length];
+    this.lost = new boolean[this.effects.length];
     this.pending = IntStream.range(0, this.effects.length).toArray();
   }
 
@@ -136,6 +138,22 @@ final class BatchLedger {
       settle(seen, first, seen.length);
       pending = new int[0];
     }
+  }
+
+  /** Takes an attempt of which the next master has no write. All commands stay pending. */
+  void lost(int sent) {
+    for (int i = 0; i < sent; i++) {
+      lost[pending[i]] = effects[pending[i]] != Effect.NONE;
+    }
+  }
+
+  /** Treats the lost writes as unanswered, because the present master may have them. */
+  void revokeLost() {
+    int sent = pending.length;
+    while (sent > 0 && !lost[pending[sent - 1]]) {
+      sent--;
+    }
+    attempted(sent, List.of());
   }
 
   private Seen seen(int i, int sent, List<Reply> replies) {
@@ -192,7 +210,7 @@ final class BatchLedger {
 
   private void settle(Seen[] seen, int from, int to) {
     for (int i = from; i < to; i++) {
-      boolean maybe = maybeApplied[pending[i]];
+      boolean maybe = maybeApplied[pending[i]] || lost[pending[i]];
       verdicts[pending[i]] =
           switch (seen[i]) {
             case ANSWER -> Verdict.ANSWERED;
@@ -206,7 +224,8 @@ final class BatchLedger {
   /** No further attempt: what may have been applied is unknown, the rest was not applied. */
   void giveUp() {
     for (int command : pending) {
-      verdicts[command] = maybeApplied[command] ? Verdict.UNKNOWN : Verdict.NOT_APPLIED;
+      verdicts[command] =
+          maybeApplied[command] || lost[command] ? Verdict.UNKNOWN : Verdict.NOT_APPLIED;
     }
     pending = new int[0];
   }

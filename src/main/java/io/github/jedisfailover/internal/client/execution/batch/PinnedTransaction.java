@@ -11,7 +11,6 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableWrite
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
-import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -61,6 +60,7 @@ final class PinnedTransaction extends AbstractTransaction {
   private final CommandClassifier classifier;
   private final NodeConnection connection;
   private final WriteRecovery recovery;
+  private final TransactionDeadline deadline;
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
   private DurableExchange durable; // null unless a durable EXEC is under way
@@ -75,12 +75,15 @@ final class PinnedTransaction extends AbstractTransaction {
       CallContext context,
       CommandClassifier classifier,
       CommandObjects commandObjects,
-      NodeConnection connection) {
+      NodeConnection connection,
+      WriteRecovery recovery,
+      TransactionDeadline deadline) {
     super(commandObjects);
     this.context = context;
     this.classifier = classifier;
     this.connection = connection;
-    this.recovery = new WriteRecovery(context);
+    this.recovery = recovery;
+    this.deadline = deadline;
     connection.checkedBy(null, false); // each exchange has a look-out of its own
   }
 
@@ -197,6 +200,10 @@ final class PinnedTransaction extends AbstractTransaction {
         throw unknown(name + " before MULTI", e);
       }
       throw notApplied(name + " was refused", e);
+    } finally {
+      if (write != null && !command.getArguments().isBlocking()) {
+        deadline.pause();
+      }
     }
   }
 
@@ -210,9 +217,12 @@ final class PinnedTransaction extends AbstractTransaction {
     if (!writes || !context.writes().isAsked()) {
       return null;
     }
-    Deadline deadline = context.deadlineIn(context.config().callTimeout());
-    DurableWrite write = context.writes().write(context, deadline);
+    DurableWrite write = context.writes().write(context, deadline.resume());
     write.await(what);
+    deadline.pause();
+    if (write.leftNanos() <= 0) {
+      throw notApplied("the deadline passed before " + what + " could be sent", null);
+    }
     return write;
   }
 

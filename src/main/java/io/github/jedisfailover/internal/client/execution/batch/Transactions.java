@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.execution.batch;
 
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.internal.base.jedis.ExecConnection;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
@@ -10,6 +12,8 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.RetryState;
+import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
+import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
@@ -82,7 +86,11 @@ public final class Transactions {
     if (multi && SpringCalls.MULTI.isMarked()) {
       return deferred(commands, master);
     }
-    PinnedTransaction opened = on(master.borrow(context.clock().nanos(), Lender.POOL), commands);
+    WriteRecovery recovery = new WriteRecovery(context);
+    TransactionDeadline deadline = TransactionDeadline.perWrite(context);
+    NodeConnection connection = master.borrow(context.clock().nanos(), Lender.POOL);
+    PinnedTransaction opened =
+        new PinnedTransaction(context, classifier, commands, connection, recovery, deadline);
     if (multi) {
       opened.multi();
     }
@@ -109,18 +117,22 @@ public final class Transactions {
     Lender lender = receiver == null || SpringCalls.COMMIT.isMarked() ? reserve : keptReserve;
     long start = context.clock().nanos();
     boolean interrupted = false;
+    WriteRecovery recovery = new WriteRecovery(context);
     try (RetryState state = retryState(start)) {
       while (true) {
         interrupted |= InterruptFlag.putAside();
         TopologySnapshot.Version seen = context.routes().table().version();
         PinnedTransaction transaction = null;
         try {
-          transaction = on(master.borrow(start, lender), null);
+          transaction =
+              on(master.borrow(start, recovery.forNextAttempt(lender)), null, recovery, start);
           return commit(transaction, queued, receiver);
         } catch (JedisException e) {
           prepareRetry(seen, state, transaction, e);
         }
       }
+    } catch (NotAppliedException | MasterUnavailableException | VerdictRevokedException e) {
+      throw withEarlierAttempts(e, recovery);
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -177,8 +189,22 @@ public final class Transactions {
     return new RetryState(context, retry, context.deadline(start), () -> CallWatch.TRANSACTION);
   }
 
-  private PinnedTransaction on(NodeConnection connection, CommandObjects commands) {
-    return new PinnedTransaction(context, classifier, commands, connection);
+  private PinnedTransaction on(
+      NodeConnection connection, CommandObjects commands, WriteRecovery recovery, long start) {
+    TransactionDeadline deadline = TransactionDeadline.ofCall(context, start);
+    return new PinnedTransaction(context, classifier, commands, connection, recovery, deadline);
+  }
+
+  /** Returns the exception of a call whose last attempt was not applied. */
+  private JedisException withEarlierAttempts(JedisException failure, WriteRecovery recovery) {
+    if (!recovery.hasRetriedLostWrite()) {
+      return failure;
+    }
+    String text =
+        "The transaction may have been applied: its master failed after EXEC, and its retry failed too";
+    return context
+        .watch()
+        .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(text, failure));
   }
 
   /**
@@ -191,13 +217,17 @@ public final class Transactions {
       Function<? super AbstractTransaction, ? extends Supplier<T>> body,
       String... watched) {
     long start = context.clock().nanos();
+    WriteRecovery recovery = new WriteRecovery(context);
     try (RetryState state = retryState(start)) {
-      return repeat(state, start, commands, body, watched);
+      return repeat(state, recovery, start, commands, body, watched);
+    } catch (NotAppliedException | MasterUnavailableException | VerdictRevokedException e) {
+      throw withEarlierAttempts(e, recovery);
     }
   }
 
   private <T> T repeat(
       RetryState state,
+      WriteRecovery recovery,
       long start,
       CommandObjects commands,
       Function<? super AbstractTransaction, ? extends Supplier<T>> body,
@@ -205,7 +235,9 @@ public final class Transactions {
     while (true) {
       TopologySnapshot.Version seen = context.routes().table().version();
       NotAppliedException failure;
-      try (PinnedTransaction transaction = on(connections.getConnection(start), commands)) {
+      Lender lender = recovery.forNextAttempt(Lender.POOL);
+      try (PinnedTransaction transaction =
+          on(connections.getConnection(start, lender), commands, recovery, start)) {
         Supplier<T> result = null;
         try {
           begin(transaction, watched);

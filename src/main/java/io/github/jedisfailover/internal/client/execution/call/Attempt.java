@@ -23,6 +23,7 @@ import io.github.jedisfailover.internal.client.routing.ReadTable;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +94,12 @@ public final class Attempt {
    * @param write {@code null} if its reply need not last
    */
   static <T> T run(
-      Lane lane, CommandObject<T> command, CandidateRounds rounds, DurableWrite write) {
-    NodeConnection connection = borrow(lane, rounds);
+      Lane lane,
+      CommandObject<T> command,
+      CandidateRounds rounds,
+      DurableWrite write,
+      Lender lender) {
+    NodeConnection connection = borrow(lane, rounds, lender);
     if (rounds.intent() == CommandIntent.MASTER_ONLY) {
       noteWrite(connection, command, rounds.start());
     }
@@ -136,6 +141,21 @@ public final class Attempt {
     Lender POOL = NodePool::borrow;
 
     NodeConnection borrow(NodePool pool, Duration maxWait, @Nullable BooleanSupplier worth);
+
+    /** Adds a step that prepares each connection. If it throws, the connection is returned. */
+    default Lender andThen(BiConsumer<NodePool, NodeConnection> step) {
+      return (pool, maxWait, worth) -> {
+        NodeConnection connection = borrow(pool, maxWait, worth);
+        try {
+          step.accept(pool, connection);
+          return connection;
+        } catch (RuntimeException | Error e) {
+          connection.setBroken(); // A reply may be outstanding.
+          connection.close();
+          throw e;
+        }
+      };
+    }
   }
 
   /** A read that another node could serve does not wait for long to connect. */

@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
@@ -123,6 +125,9 @@ final class RepeatedCall<T> {
       } catch (TooStaleException e) {
         last = e;
         rounds.skip(lane);
+      } catch (VerdictRevokedException e) {
+        last = e;
+        requireRepeatable(lane);
       } catch (RuntimeException e) {
         if (failedAt(lane, e)) {
           return confirmed(e);
@@ -135,13 +140,14 @@ final class RepeatedCall<T> {
     if (context.failsFast() && blocked.isEmpty()) {
       lane.pool().evidence().expectReply(attemptStart);
     }
+    Lender lender = recovery.forNextAttempt(Lender.POOL);
     SharedAttempt<T> shared =
-        rounds.needsOwnConnection(lane)
+        lender != Lender.POOL || rounds.needsOwnConnection(lane)
             ? null
             : SharedAttempt.of(
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     return shared == null
-        ? Attempt.run(lane, rest(), rounds, write)
+        ? Attempt.run(lane, rest(), rounds, write, lender)
         : shared
             .waitingFor(rounds.replicaReplyMillis(lane), rounds.isLongRead(lane))
             .run(rounds.guard(), write);
@@ -193,6 +199,7 @@ final class RepeatedCall<T> {
       return true;
     }
     boolean lost = outcome == WriteOutcome.LOST;
+    maybeApplied |= lost; // If no master accepts the retry, the next one may have this attempt.
     boolean anyNode = rounds.intent() == CommandIntent.ANY_NODE;
     if (kind == Failure.UNKNOWN && !anyNode && !lost) {
       requireRepeatable(lane);

@@ -1,12 +1,17 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.durability.LostAttempts;
+import io.github.jedisfailover.internal.client.execution.durability.MasterQuery;
 import io.github.jedisfailover.internal.client.execution.durability.SentWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -26,6 +31,8 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 public final class WriteRecovery {
   private final CallContext context;
+  private final LostAttempts lost = new LostAttempts();
+  private boolean retrying;
 
   public WriteRecovery(CallContext context) {
     this.context = context;
@@ -95,6 +102,36 @@ public final class WriteRecovery {
     write.confirm(reply);
   }
 
+  /**
+   * Returns the source of the next attempt's connection. After a lost write, it supplies only
+   * connections whose server lacks that write. Otherwise it throws {@link VerdictRevokedException}
+   * once, and the caller must treat the outcome as unknown.
+   */
+  public Lender forNextAttempt(Lender source) {
+    if (lost.isEmpty()) {
+      return source;
+    }
+    retrying = true;
+    return source.andThen(this::requireStillLost);
+  }
+
+  private void requireStillLost(NodePool pool, NodeConnection connection) {
+    NodeAddress node = pool.address();
+    Optional<Progress> master = MasterQuery.beforeRetry(node, connection);
+    if (master.isEmpty() || !lost.confirmAt(node, master.get())) {
+      lost.clear();
+      throw new VerdictRevokedException(node);
+    }
+  }
+
+  /**
+   * Returns whether the retry of a lost write has begun. If no master accepts it, the outcome is
+   * unknown, because the next one may have the first attempt.
+   */
+  public boolean hasRetriedLostWrite() {
+    return retrying;
+  }
+
   private WriteOutcome askMasters(CandidateRounds rounds, DurableWrite write, SentWrite sent) {
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
       try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
@@ -105,6 +142,8 @@ public final class WriteRecovery {
             next.map(progress -> sent.outcomeAt(node, progress)).orElse(WriteOutcome.UNKNOWN);
         if (outcome == WriteOutcome.KEPT) {
           write.awaitReplicasOf(lane.pool(), connection);
+        } else if (outcome == WriteOutcome.LOST) {
+          lost.add(sent, next.orElseThrow());
         }
         if (next.filter(progress -> progress.kind() != Progress.Kind.MASTER).isEmpty()) {
           return outcome;

@@ -170,7 +170,7 @@ public final class DurableWrite implements WriteCheck {
   /** Returns what the current attempt has sent, for comparing offsets with the next master. */
   public SentWrite sent() {
     Position after = acknowledgement == null ? null : acknowledgement.position();
-    return new SentWrite(master().address(), before, sent, after);
+    return new SentWrite(master().address(), before, List.copyOf(sent), after);
   }
 
   /** Returns how much of the call's time is left. */
