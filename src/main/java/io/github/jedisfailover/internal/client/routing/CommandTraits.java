@@ -193,6 +193,9 @@ public final class CommandTraits {
      */
     EXTERNAL_WRITE(Match.NAME, "EVAL EVALSHA FCALL MIGRATE"),
 
+    /** The command blocks until replicas or disks have the writes of its connection. */
+    AWAITS_WRITES(Match.NAME, "WAIT WAITAOF"),
+
     /** The command begins, guards or ends a transaction. */
     TRANSACTION_CONTROL(Match.NAME, "MULTI EXEC DISCARD WATCH UNWATCH"),
 
@@ -240,6 +243,9 @@ public final class CommandTraits {
         """),
     /** The write changes keys without invalidating them. */
     UNTRACKED_WRITE(Match.NAME, "SWAPDB"),
+    /** The command selects the database or the user for the commands that follow. */
+    CHANGES_LATER_COMMANDS(Match.NAME, "SELECT AUTH RESET"),
+
     /** The commands that follow depend on this connection, so no other can replay them. */
     BINDS_CONNECTION(
         Match.NAME, "MULTI WATCH SELECT AUTH RESET CLIENT SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR"),

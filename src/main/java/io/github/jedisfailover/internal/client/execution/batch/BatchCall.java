@@ -44,8 +44,8 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class BatchCall {
   private static final String IN_PART =
-      "Pipeline applied in part: a demoted master refused a write, and ran a later command that"
-          + " must not run twice";
+      "Pipeline applied in part: a demoted master refused a write, and ran another command that"
+          + " prevents a retry";
 
   private final CallContext context;
   private final CommandIntent intent;
@@ -260,6 +260,9 @@ final class BatchCall {
     }
     if (CommandTraits.has(command.command().getArguments(), Trait.PUBLISHES)) {
       return BatchLedger.Effect.MESSAGE;
+    }
+    if (CommandTraits.has(command.command().getArguments(), Trait.CHANGES_LATER_COMMANDS)) {
+      return BatchLedger.Effect.BINDS;
     }
     SideEffect effect = SideEffects.of(command.command().getArguments());
     if (effect == SideEffect.READ) {

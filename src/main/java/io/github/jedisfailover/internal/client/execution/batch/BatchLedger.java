@@ -38,6 +38,8 @@ final class BatchLedger {
     REPEATABLE,
     /** Must not run twice. */
     ONCE,
+    /** Changes what later commands do on its connection, so they cannot be retried without it. */
+    BINDS,
     /** Delivers a message. It must not run twice, and does not depend on the data. */
     MESSAGE
   }
@@ -127,6 +129,9 @@ final class BatchLedger {
     pending = Arrays.copyOf(pending, open);
     int first = 0;
     while (first < seen.length && seen[first] == Seen.ANSWER) {
+      if (effects[pending[first]] == Effect.BINDS) {
+        break; // It belongs to the rest, which is therefore not repeated.
+      }
       verdicts[pending[first++]] = Verdict.ANSWERED;
     }
     int last = lastThatMayHaveTakenEffect(seen, first);
