@@ -3,10 +3,11 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.routing.BlockingWait;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.Optional;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -41,9 +42,7 @@ final class Blocked<T> {
    */
   static <T> CommandObject<T> patient(CommandObject<T> command) {
     CommandArguments arguments = command.getArguments();
-    boolean waits =
-        arguments.getCommand() == Protocol.Command.WAIT
-            || arguments.getCommand() == Protocol.Command.WAITAOF;
+    boolean waits = CommandTraits.has(arguments, Trait.AWAITS_WRITES);
     if (!waits || arguments.isBlocking()) {
       return command;
     }

@@ -22,6 +22,8 @@ import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.ConsumerCommand;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
@@ -47,6 +49,7 @@ final class RepeatedCall<T> {
   private final CallTrace trace;
   private final DurableWrite write;
   private final WriteRecovery recovery;
+  private final Lender connections;
   private long attemptStart;
   private RuntimeException last;
   private boolean maybeApplied;
@@ -74,6 +77,12 @@ final class RepeatedCall<T> {
     this.attemptStart = start;
     this.trace = trace;
     this.write = write;
+    this.connections =
+        CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES)
+            ? Lender.POOL.andThen(
+                context.writes().waitCommand().prepare(command.getArguments(), rounds.deadline())
+                    ::mark)
+            : Lender.POOL;
     this.recovery = new WriteRecovery(context);
     this.blocked = Blocked.of(command, start);
   }
@@ -140,7 +149,7 @@ final class RepeatedCall<T> {
     if (context.failsFast() && blocked.isEmpty()) {
       lane.pool().evidence().expectReply(attemptStart);
     }
-    Lender lender = recovery.forNextAttempt(Lender.POOL);
+    Lender lender = recovery.forNextAttempt(connections);
     SharedAttempt<T> shared =
         lender != Lender.POOL || rounds.needsOwnConnection(lane)
             ? null

@@ -15,6 +15,8 @@ import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.KeyAffinity;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
@@ -145,7 +147,8 @@ public final class RoutingExecutor implements CommandExecutor {
   }
 
   private <T> T run(CommandObject<T> command, CommandIntent intent, long start, CallTrace trace) {
-    if (intent == CommandIntent.MASTER_ONLY && writes.isAsked()) {
+    if (intent == CommandIntent.MASTER_ONLY
+        && (writes.isAsked() || CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES))) {
       return repeated(command, intent, 0, context.routes().table(), start, null, trace).run();
     }
     RouteTable<Lane> table = context.routes().table();

@@ -2,9 +2,11 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,43 +19,16 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * read on the master.
  *
  * <p>Since Redis 7.2, {@code WAIT} only covers what its own connection has added to the replication
- * stream. Unless the writes are certain to be replicated, a <em>trace</em> therefore precedes it: a
- * command that changes no data but is replicated anyway. Thread-safe.
+ * stream. Unless the writes are certain to be replicated, a <em>trace</em> therefore precedes it:
+ * one of the {@link MarkerCommands}. Thread-safe.
  */
 @NullMarked
 public final class WaitCommand {
-  private static final byte[] NO_FUNCTIONS = { // The FUNCTION DUMP of a server without functions.
-    0x0a, 0x00, 0x5d, (byte) 0x9b, 0x5c, 0x40, 0x0f, 0x7f, (byte) 0xa2, (byte) 0xda
-  };
-
-  /** Sets a key and deletes it again. Only the deletion is replicated, and nothing is logged. */
-  private static final String TOUCH =
-      """
-      #!lua flags=allow-oom
-      redis.set_repl(redis.REPL_NONE)
-      if not redis.call('SET', KEYS[1], '', 'NX', 'PX', 1) then
-        return redis.error_reply('ERR the key ' .. KEYS[1] .. ' is in use')
-      end
-      redis.set_repl(redis.REPL_REPLICA)
-      return redis.call('DEL', KEYS[1])
-      """;
-
-  /**
-   * In the order of preference. The first needs Redis 7.0 and free memory, the second the
-   * permission for this channel, and the third Redis 7.0 and the permission for this key.
-   */
-  private static final List<CommandArguments> TRACES =
-      List.of(
-          new CommandArguments(Command.FUNCTION).add("RESTORE").add(NO_FUNCTIONS),
-          new CommandArguments(Command.PUBLISH).add("jedis-failover").add(""),
-          new CommandArguments(Command.EVAL).add(TOUCH).add(1).add("jedis-failover:wait"));
-
-  private static final int NO_TRACE = TRACES.size();
-
   private static final long READER_MEMORY_MILLIS = 60_000;
 
   private final MasterOffsets offsets = new MasterOffsets();
-  private final AtomicInteger denied = new AtomicInteger(); // One bit for each trace.
+  private final MarkerCommands markers = MarkerCommands.replicated();
+  private final MarkerCommands loggedMarkers = MarkerCommands.logged();
   private volatile boolean answered;
   private volatile long readersUntilMillis = Long.MIN_VALUE;
 
@@ -84,27 +59,28 @@ public final class WaitCommand {
    * @param replicas how many acknowledgements to wait for
    */
   Pending ask(NodeConnection connection, boolean traced, int replicas, Timeouts timeouts) {
-    int trace = traced ? NO_TRACE : permitted(0);
-    if (!traced && trace == NO_TRACE) {
-      denied.set(0); // An operator may have granted a permission since.
-      trace = 0;
-    }
-    return askBehind(connection, trace, replicas, timeouts);
+    return askBehind(connection, traced ? null : markers.first(), replicas, timeouts);
   }
 
-  private Pending askBehind(NodeConnection connection, int trace, int replicas, Timeouts timeouts) {
-    if (trace != NO_TRACE) {
-      connection.ask(TRACES.get(trace));
+  /** Returns the preparation of an application's own {@code WAIT} or {@code WAITAOF}. */
+  public WaitPreparation prepare(CommandArguments command, Deadline deadline) {
+    String name = CommandNames.name(command);
+    return new WaitPreparation(
+        name, "WAIT".equals(name) ? markers : loggedMarkers, offsets, deadline);
+  }
+
+  private Pending askBehind(
+      NodeConnection connection,
+      @Nullable CommandArguments trace,
+      int replicas,
+      Timeouts timeouts) {
+    if (trace != null) {
+      connection.ask(trace);
     }
     CommandArguments offset = offsets.ask(connection);
     CommandArguments wait = new CommandArguments(Command.WAIT);
     connection.ask(wait.add(replicas).add(timeouts.serverMillis()));
     return new Pending(connection, trace, offset, replicas, timeouts);
-  }
-
-  /** The first trace from this one on that the server has not denied; else {@link #NO_TRACE}. */
-  private int permitted(int from) {
-    return Integer.numberOfTrailingZeros(~denied.get() >>> from) + from;
   }
 
   /**
@@ -140,7 +116,7 @@ public final class WaitCommand {
   /** A {@code WAIT} whose reply has not been read yet. Not thread-safe. */
   final class Pending {
     private final NodeConnection connection;
-    private final int trace;
+    private final @Nullable CommandArguments trace;
     private final @Nullable CommandArguments offset;
     private final int replicas;
     private final Timeouts timeouts;
@@ -148,7 +124,7 @@ public final class WaitCommand {
 
     private Pending(
         NodeConnection connection,
-        int trace,
+        @Nullable CommandArguments trace,
         @Nullable CommandArguments offset,
         int replicas,
         Timeouts timeouts) {
@@ -168,7 +144,7 @@ public final class WaitCommand {
      * @throws redis.clients.jedis.exceptions.JedisConnectionException if no reply arrives
      */
     @Nullable Object answer(Supplier<Timeouts> rest) {
-      Object traced = trace == NO_TRACE ? null : connection.questions().replyWithin(0);
+      Object traced = trace == null ? null : connection.questions().replyWithin(0);
       report = offsets.answer(connection, offset);
       Object count = connection.questions().blockingReplyWithin((int) timeouts.millis());
       if (count instanceof JedisDataException && report.position() == null) {
@@ -182,13 +158,8 @@ public final class WaitCommand {
     }
 
     private @Nullable Object withNextTrace(JedisDataException error, Supplier<Timeouts> rest) {
-      if (!FailureClassifier.isOutOfSpace(error)) {
-        denied.accumulateAndGet(1 << trace, (known, bit) -> known | bit);
-      }
-      int next = permitted(trace + 1);
-      return next == NO_TRACE
-          ? error
-          : askBehind(connection, next, replicas, rest.get()).answer(rest);
+      CommandArguments next = markers.after(Objects.requireNonNull(trace), error);
+      return next == null ? error : askBehind(connection, next, replicas, rest.get()).answer(rest);
     }
 
     /** Returns what the master reported before {@code WAIT}, even if {@code WAIT} got no reply. */

@@ -21,20 +21,26 @@ public final class HelloRole {
 
   /** Returns false only if the reply names another role. A proxy may not know the command. */
   public static boolean allowsMaster(@Nullable Object reply) {
+    String role = field(reply, "role");
+    return role.isEmpty() || "master".equals(role);
+  }
+
+  /** Returns a text field of the reply, or an empty string if it is missing. */
+  public static String field(@Nullable Object reply, String name) {
     Object previous = null;
     for (Object item : reply instanceof List<?> fields ? fields : List.of()) {
-      if (item instanceof Map.Entry<?, ?> field && is("role", field.getKey())) {
-        return is("master", field.getValue());
+      if (item instanceof Map.Entry<?, ?> field && name.equals(text(field.getKey()))) {
+        return text(field.getValue());
       }
-      if (is("role", previous)) {
-        return is("master", item);
+      if (name.equals(text(previous))) {
+        return text(item);
       }
       previous = item;
     }
-    return true;
+    return "";
   }
 
-  private static boolean is(String word, @Nullable Object item) {
-    return item instanceof byte[] text && word.equals(SafeEncoder.encode(text));
+  private static String text(@Nullable Object item) {
+    return item instanceof byte[] bytes ? SafeEncoder.encode(bytes) : "";
   }
 }
