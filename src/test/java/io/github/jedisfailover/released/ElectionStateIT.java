@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.NamedGroup;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8 and a1b9c219; see
- * {@link ElectionWord#FILES}.
+ * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8, a1b9c219 and
+ * 53785e6f; see {@link ElectionWord#FILES}.
  */
 class ElectionStateIT {
   private static final List<String> RECORDED =
@@ -132,6 +134,33 @@ class ElectionStateIT {
             .map(setting -> Register.parse(setting).label())
             .containsExactly("7a2a7413", "634fb23e", "00e8ad30");
       }
+    }
+  }
+
+  @Test
+  @NeedsRedis7("the length of the setting")
+  void aClientAppendsToTheStoredHistory() throws IOException {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      restartFrom(
+          ElectionWord.FILES.resolve("history"), stage.group().nodes(), new Moved(stage.servers()));
+      stage.awaitHealthy(stage.client(Map.of("masterName", "orders")));
+      RedisNode old = stage.group().master();
+
+      old.kill();
+
+      RedisNode master = stage.group().awaitMasterOtherThan(old);
+      await()
+          .untilAsserted(
+              () -> {
+                Register register = Register.parse(ElectionStage.setting(master));
+                List<MasterHistory.Change> changes =
+                    MasterHistory.of(List.of(register), register.record()).changes();
+                assertThat(changes).hasSizeGreaterThan(2);
+                assertThat(changes.subList(0, 2))
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("lastEpoch")
+                    .isEqualTo(ReleasedHistoryTest.CHANGES);
+                assertThat(changes.get(changes.size() - 1).master()).isEqualTo(master.toString());
+              });
     }
   }
 

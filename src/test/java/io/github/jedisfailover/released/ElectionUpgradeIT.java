@@ -151,11 +151,14 @@ class ElectionUpgradeIT {
     }
     clients.stop(leader, 1);
     clients.checkWrites();
-    assertHistoryHasGaps(clients.group());
+    assertHistory(clients.group());
   }
 
-  /** The release has led the first and the third failover, and has preserved the second's entry. */
-  private static void assertHistoryHasGaps(RedisGroup group) {
+  /**
+   * The release has led the first and the third failover. If it keeps no history, it has only
+   * preserved the second's entry.
+   */
+  private static void assertHistory(RedisGroup group) {
     RedisNode master = group.master();
     if (master.info("server").get("redis_version").startsWith("6.")) {
       return; // Its setting is too short for a history.
@@ -163,6 +166,14 @@ class ElectionUpgradeIT {
     ElectionRecord record = ElectionStage.record(master);
     MasterHistory history =
         MasterHistory.of(List.of(Register.parse(ElectionStage.setting(master))), record);
+    if (Version.releaseKeepsHistory()) {
+      assertThat(history.changes())
+          .hasSize(3)
+          .map(MasterHistory.Change::formerEpoch)
+          .containsExactly(history.knownEpoch(0), history.knownEpoch(1), history.knownEpoch(2));
+      assertThat(record.group().configEpoch()).isEqualTo(history.knownEpoch(3));
+      return;
+    }
     assertThat(history.changes()).hasSize(1);
     assertThat(history.changes().get(0).formerEpoch()).isGreaterThan(history.knownEpoch(0));
     assertThat(record.group().configEpoch()).isGreaterThan(history.knownEpoch(1));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
@@ -31,6 +32,13 @@ enum Version {
       throw new IllegalArgumentException("MonitorConfig has no method '" + setting + "'");
     }
     return RELEASED.supports(setting);
+  }
+
+  /** The history has no setting, so this method looks for its codec in the release's classes. */
+  static boolean releaseKeepsHistory() {
+    String codec = "io/github/jedisfailover/internal/monitor/election/register/HistoryText.class";
+    return Arrays.stream(RELEASED_CLASSES.split(File.pathSeparator))
+        .anyMatch(entry -> Files.exists(Path.of(entry, codec)));
   }
 
   private boolean supports(String setting) {
