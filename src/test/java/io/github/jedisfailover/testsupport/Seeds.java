@@ -36,6 +36,7 @@ public final class Seeds {
       List.of(
           "simulation.scene",
           "fuzz.clients",
+          "chaos.preset",
           "chaos.seed",
           "chaos.server",
           "chaos.unreachableAfter",
