@@ -1,0 +1,153 @@
+package io.github.jedisfailover.acceptance.writes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.testsupport.Waits;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Relays one command and its reply at a time, so that a test can inject a fault at an exact
+ * command. It does not support push messages.
+ */
+final class CommandProxy implements AutoCloseable {
+  private final NodeAddress target;
+  private final TcpServer server;
+  private final Queue<Exchange> exchanges = new ConcurrentLinkedQueue<>();
+  private final AtomicReference<Breakpoint> armed = new AtomicReference<>();
+
+  /** A command in its wire format, and the client's port, which identifies the connection. */
+  record Request(int connection, String text) {
+    boolean has(String word) {
+      return text.contains("\r\n" + word + "\r\n");
+    }
+  }
+
+  /** A command that the server has answered. The reply may not have reached the client. */
+  record Exchange(Request request, String reply) {}
+
+  /** Holds one command back until the test decides what happens to it. */
+  static final class Breakpoint {
+    private final String word;
+    private final CompletableFuture<Request> reached = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> runs = new CompletableFuture<>();
+    private final CompletableFuture<String> reply = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> replies = new CompletableFuture<>();
+
+    private Breakpoint(String word) {
+      this.word = word;
+    }
+
+    Request awaitRequest() throws Exception {
+      return Waits.resultOf(reached);
+    }
+
+    /** Lets the server run the command, and returns the reply without delivering it. */
+    String execute() throws Exception {
+      runs.complete(true);
+      return Waits.resultOf(reply);
+    }
+
+    void deliverReply() {
+      replies.complete(true);
+    }
+
+    /** Closes the connection, unless the reply was delivered. */
+    void disconnect() {
+      runs.complete(false);
+      replies.complete(false);
+    }
+  }
+
+  CommandProxy(NodeAddress target) {
+    this.target = target;
+    server = new TcpServer(this::serve);
+  }
+
+  NodeAddress address() {
+    return server.address();
+  }
+
+  /** Holds back the next command that has this name or argument. */
+  Breakpoint breakAt(String word) {
+    Breakpoint breakpoint = new Breakpoint(word);
+    armed.set(breakpoint);
+    return breakpoint;
+  }
+
+  /** Returns the answered commands that have this name or argument, in order. */
+  List<Exchange> exchanges(String word) {
+    return exchanges.stream().filter(exchange -> exchange.request().has(word)).toList();
+  }
+
+  private void serve(Socket client) throws IOException {
+    try (client;
+        Socket node = server.connect(target);
+        InputStream requests = new BufferedInputStream(client.getInputStream());
+        InputStream replies = new BufferedInputStream(node.getInputStream())) {
+      client.setTcpNoDelay(true);
+      while (true) {
+        Request request = new Request(client.getPort(), readFrame(requests));
+        Breakpoint stop = armed.get();
+        boolean held = stop != null && request.has(stop.word) && stop.reached.complete(request);
+        if (held && !stop.runs.join()) {
+          return;
+        }
+        node.getOutputStream().write(request.text().getBytes(ISO_8859_1));
+        String reply = readFrame(replies);
+        exchanges.add(new Exchange(request, reply));
+        if (held) {
+          stop.reply.complete(reply);
+          if (!stop.replies.join()) {
+            return;
+          }
+        }
+        client.getOutputStream().write(reply.getBytes(ISO_8859_1));
+      }
+    }
+  }
+
+  private static String readFrame(InputStream in) throws IOException {
+    String header = readLine(in);
+    char type = header.charAt(0);
+    int size = "$=*~%".indexOf(type) < 0 ? -1 : Integer.parseInt(header.substring(1).trim());
+    if (size >= 0 && (type == '$' || type == '=')) {
+      return header + new String(in.readNBytes(size + 2), ISO_8859_1);
+    }
+    StringBuilder frame = new StringBuilder(header);
+    for (int left = type == '%' ? 2 * size : size; left > 0; left--) {
+      frame.append(readFrame(in));
+    }
+    return frame.toString();
+  }
+
+  private static String readLine(InputStream in) throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0) {
+        throw new EOFException();
+      }
+      line.append((char) next);
+    }
+    return line.append('\n').toString();
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    Breakpoint last = armed.get();
+    if (last != null) {
+      last.disconnect();
+    }
+  }
+}

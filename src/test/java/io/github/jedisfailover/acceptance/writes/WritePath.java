@@ -1,0 +1,104 @@
+package io.github.jedisfailover.acceptance.writes;
+
+import io.github.jedisfailover.JedisFailoverPool;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.testsupport.SharedCounts;
+import java.util.function.ToLongFunction;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.UnifiedJedis;
+
+/** The ways in which a write reaches its socket. Each appends one element to a list. */
+enum WritePath {
+  POOLED,
+  /** Replicated writes have their own shared connection, with another implementation. */
+  MULTIPLEXED,
+  PIPELINE,
+  MULTI,
+  TRANSACT,
+  /** Spring's transaction, which sends nothing before {@code exec()}. */
+  DEFERRED_MULTI,
+  /** A {@code Jedis} that is borrowed from a {@link JedisFailoverPool}. */
+  BORROWED_JEDIS,
+  /** Jedis' own pipeline, on a connection that a {@link RedisClient} borrows. */
+  JEDIS_PIPELINE,
+  /** The pipeline of Spring Boot 3.5 and 4.0. The next three differ in the client below it. */
+  BOOT_CLIENT,
+  BOOT_VIEW,
+  BOOT_SESSION,
+  BOOT_REDIS_CLIENT;
+
+  /**
+   * Offsets prove that a write is lost only if it is longer than the successor's other new bytes,
+   * such as the {@code REPLCONF GETACK} of an earlier {@code WAIT}.
+   */
+  private static final String ELEMENT = "x".repeat(200);
+
+  boolean isTransaction() {
+    return this == MULTI || this == TRANSACT || this == DEFERRED_MULTI;
+  }
+
+  /** Opens a client, and returns a function that appends to a key and returns the reply. */
+  ToLongFunction<String> open(WriteStage stage, Durability durability, SharedCounts counts) {
+    if (this == BORROWED_JEDIS) {
+      JedisFailoverPool pool = stage.pool(durability);
+      return key -> borrowed(pool, key);
+    }
+    SharedConnections sharing = this == MULTIPLEXED ? SharedConnections.ON : SharedConnections.OFF;
+    RedisFailoverClient client =
+        stage.client(durability, builder -> builder.sharedConnections(sharing).metrics(counts));
+    return key -> append(client, key);
+  }
+
+  private long append(RedisFailoverClient client, String key) {
+    return switch (this) {
+      case POOLED, MULTIPLEXED -> client.rpush(key, ELEMENT);
+      case PIPELINE -> pipelined(client.pipelined(), key);
+      case MULTI -> committed(client.multi(), key);
+      case TRANSACT -> client.transact(transaction -> transaction.rpush(key, ELEMENT));
+      case DEFERRED_MULTI -> committed(SpringCalls.MULTI.marked(client::multi), key);
+      case JEDIS_PIPELINE -> pipelined(client.as(RedisClient.class).pipelined(), key);
+      case BOOT_CLIENT -> pipelinedByBoot(client, key);
+      case BOOT_VIEW -> pipelinedByBoot(client.reading(ReadFrom.MASTER), key);
+      case BOOT_SESSION -> pipelinedByBoot(client.session(), key);
+      case BOOT_REDIS_CLIENT -> pipelinedByBoot(client.as(RedisClient.class), key);
+      case BORROWED_JEDIS -> throw new IllegalStateException("This path uses a pool");
+    };
+  }
+
+  private static long borrowed(JedisFailoverPool pool, String key) {
+    try (Jedis jedis = pool.getResource()) {
+      return jedis.rpush(key, ELEMENT);
+    }
+  }
+
+  private static long pipelined(AbstractPipeline pipeline, String key) {
+    try (pipeline) {
+      Response<Long> length = pipeline.rpush(key, ELEMENT);
+      pipeline.sync();
+      return length.get();
+    }
+  }
+
+  private static long pipelinedByBoot(UnifiedJedis client, String key) {
+    try (Jedis jedis = new JedisOverClient(client)) {
+      return pipelined(jedis.pipelined(), key);
+    }
+  }
+
+  private static long committed(AbstractTransaction transaction, String key) {
+    try (transaction) {
+      Response<Long> length = transaction.rpush(key, ELEMENT);
+      transaction.exec();
+      return length.get();
+    }
+  }
+}
