@@ -43,6 +43,7 @@ class MatrixIT {
           HA + "testing.ReplicatedRedisIT#aPlannedSwitchGoesWhereItIsTold",
           HA + "acceptance.reads.RoutingIT#writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas",
           HA + "acceptance.reads.ReplyParityIT",
+          HA + "acceptance.calls.OwnRepliesIT",
           HA + "acceptance.calls.TransactionIT#aTransactionBehavesAsInJedis",
           HA
               + "acceptance.calls.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
@@ -73,6 +74,7 @@ class MatrixIT {
               "acceptance.durability.DurableWritesIT",
               "acceptance.durability.DurableQueueIT",
               "acceptance.safety.AtMostOnceIT",
+              "acceptance.calls.OwnRepliesIT",
               "acceptance.calls.PipelineIT",
               "matrix.EachClientTypeIT",
               "acceptance.calls.TransactionIT",
@@ -138,7 +140,10 @@ class MatrixIT {
 
   /** These tests use each client type that a Jedis version has. The others need Jedis 8. */
   private static final List<String> CLIENT_TYPES =
-      List.of(HA + "matrix.EachClientTypeIT", HA + "matrix.SharingIT");
+      List.of(
+          HA + "matrix.EachClientTypeIT",
+          HA + "matrix.SharingIT",
+          HA + "acceptance.calls.OwnRepliesIT");
 
   /** The values of the property {@code matrix.scope}. */
   private enum Scope {

@@ -26,6 +26,11 @@ public final class JedisFeatures {
     return VERIFIES_HOST_NAMES;
   }
 
+  /** Whether a connection passes push messages to a chain of consumers. */
+  public static boolean hasPushConsumers() {
+    return JEDIS_8;
+  }
+
   private static boolean isPresent(String name) {
     try {
       Class.forName(name, false, JedisFeatures.class.getClassLoader());

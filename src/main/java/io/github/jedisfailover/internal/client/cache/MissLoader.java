@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.KeyValue;
 
 /** Sends the read of a miss, together with a {@code PTTL} for each key, and stores its reply. */
 @NullMarked
@@ -103,8 +104,10 @@ final class MissLoader {
     return reply;
   }
 
-  private static boolean hasError(@Nullable Object reply) {
+  static boolean hasError(@Nullable Object reply) {
     return reply instanceof JedisDataException
+        || reply instanceof KeyValue<?, ?> pair
+            && (hasError(pair.getKey()) || hasError(pair.getValue()))
         || reply instanceof List<?> parts && parts.stream().anyMatch(MissLoader::hasError);
   }
 }

@@ -6,8 +6,8 @@ import java.net.SocketTimeoutException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A socket's input, which can be buffered until whole replies have arrived. Jedis' parser cannot
- * stop in the middle of a reply, so a caller may only parse what cannot block it. Not thread-safe.
+ * A socket's input, which can be buffered until whole replies have arrived. The parser cannot stop
+ * in the middle of a reply, so a caller may only parse what cannot block it. Not thread-safe.
  *
  * <p>A caller that reads its own reply saves a thread switch. That makes a cache miss about a third
  * faster on loopback, and makes no difference at a round trip of 1 ms.
@@ -48,19 +48,17 @@ final class PrefetchedInput extends InputStream {
   /** Returns whether this many whole replies are buffered. Push messages do not count. */
   boolean find(int replies) {
     int at = start;
-    for (int left = replies; left > 0; ) {
-      int next = endOfValue(at);
-      if (next < 0) {
+    for (int left = replies; left > 0; left--) {
+      at = endOfValue(at);
+      if (at < 0) {
         return false;
       }
-      left -= buffer[at] == '>' ? 0 : 1;
-      at = next;
     }
     found = at - start;
     return true;
   }
 
-  /** Returns -1 if the RESP value is incomplete. */
+  /** Returns -1 if the RESP value is incomplete. Push messages and attributes precede a value. */
   private int endOfValue(int from) {
     int at = from;
     for (long open = 1; open > 0; open--) {
@@ -73,8 +71,10 @@ final class PrefetchedInput extends InputStream {
       }
       switch (buffer[line]) {
         case '$', '=', '!' -> at += buffer[line + 1] == '-' ? 0 : length(line) + 2;
-        case '*', '~', '>' -> open += length(line);
+        case '*', '~' -> open += length(line);
         case '%' -> open += 2L * length(line);
+        case '>' -> open += length(line) + 1;
+        case '|' -> open += 2L * length(line) + 1;
         default -> {
           // The line is the whole value.
         }

@@ -135,7 +135,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
 
   private NodeConnection opened(NodeSocket socket, JedisClientConfig config) {
     long askedAt = clock.nanos();
-    NodeConnection made = new NodeConnection(socket, live.era(), live.ends());
+    NodeConnection made = NodeConnection.of(socket, live.era(), live.ends());
 
     ConnectLimit.applyTo(made.socket());
     live.add(made);

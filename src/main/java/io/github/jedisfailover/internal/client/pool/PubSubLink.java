@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool;
 
+import io.github.jedisfailover.internal.base.jedis.ReplyParser;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.socket.RetainedInput;
@@ -83,11 +84,10 @@ public final class PubSubLink implements AutoCloseable {
   }
 
   /** The next reply or message. */
-  @SuppressWarnings("deprecation") // Only this overload exists in all Jedis versions.
   public Object read() {
     boolean interrupted = InterruptFlag.putAside();
     try {
-      return Protocol.read(input);
+      return ReplyParser.readOrThrow(input, push -> false);
     } catch (JedisConnectionException e) {
       throw givenUp == null ? e : givenUp;
     } finally {

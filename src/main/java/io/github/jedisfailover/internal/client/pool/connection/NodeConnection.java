@@ -5,7 +5,10 @@ import io.github.jedisfailover.internal.base.jedis.AgentSpan;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.base.jedis.ConnectionFields;
 import io.github.jedisfailover.internal.base.jedis.JavaAgents;
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.base.jedis.PubSubPushes;
 import io.github.jedisfailover.internal.base.jedis.ReplayingConnection;
+import io.github.jedisfailover.internal.base.jedis.ReplyParser;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.net.SocketTimeoutException;
@@ -22,13 +25,16 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.PushConsumerChain;
+import redis.clients.jedis.PushMessage;
 import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.RedisInputStream;
 
 /** A connection that knows its pool, and that another thread can cut. */
-public final class NodeConnection extends Connection implements ReplayingConnection {
+public sealed class NodeConnection extends Connection implements ReplayingConnection {
   private static final Set<ServerError> SERVES_ALL_THE_SAME =
       EnumSet.of(ServerError.MISCONF, ServerError.NOAUTH, ServerError.NOPERM);
 
@@ -67,7 +73,14 @@ public final class NodeConnection extends Connection implements ReplayingConnect
   private volatile boolean newToken;
   private volatile boolean closedByInterrupt;
 
-  public NodeConnection(NodeSocket socket, int era, int ends) {
+  /** Creates a connection for the version of Jedis that is in use, without opening it. */
+  public static NodeConnection of(NodeSocket socket, int era, int ends) {
+    return JedisFeatures.hasPushConsumers()
+        ? new Jedis8Connection(socket, era, ends)
+        : new NodeConnection(socket, era, ends);
+  }
+
+  private NodeConnection(NodeSocket socket, int era, int ends) {
     super(socket);
     this.socket = socket;
     this.request = new UnreadRequestDetector(socket::hasServerEnded);
@@ -322,6 +335,14 @@ public final class NodeConnection extends Connection implements ReplayingConnect
     return checked == null ? readBetween() : checked.read();
   }
 
+  /**
+   * Overrides the parser of Jedis 6 and 7. They would take any push message, such as an
+   * invalidation, for the reply to a command.
+   */
+  protected Object protocolRead(RedisInputStream in) {
+    return ReplyParser.readOrThrow(in, push -> request.isInFlight() && !PubSubPushes.contain(push));
+  }
+
   private Object readBetween() {
     questions.beforeReply();
     Object reply;
@@ -337,6 +358,11 @@ public final class NodeConnection extends Connection implements ReplayingConnect
   /** Whether the last command has its reply: what fails after that is who reads it. */
   public boolean hasReplied() {
     return replied;
+  }
+
+  /** Resets {@link #hasReplied}, because a command can fail before it is sent. */
+  void beginCommand() {
+    replied = false;
   }
 
   /** Returns whether the last command succeeded, and was not a blocking command. */
@@ -369,6 +395,9 @@ public final class NodeConnection extends Connection implements ReplayingConnect
       throw e;
     } catch (JedisConnectionException e) {
       throw request.unanswered(recorded(e));
+    } catch (RuntimeException | Error e) {
+      setBroken(); // Jedis before 8 would take the rest of the reply for the next one.
+      throw e;
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -608,6 +637,21 @@ public final class NodeConnection extends Connection implements ReplayingConnect
     if (pool != null) {
       setHandlingPool(pool);
       close();
+    }
+  }
+
+  /**
+   * Overrides the parser of Jedis 8, and keeps its push consumers. This is a separate class because
+   * reflection on its methods fails with earlier versions, which lack a parameter's type.
+   */
+  private static final class Jedis8Connection extends NodeConnection {
+    Jedis8Connection(NodeSocket socket, int era, int ends) {
+      super(socket, era, ends);
+    }
+
+    @Override
+    protected Object protocolRead(RedisInputStream in, PushConsumerChain consumers) {
+      return ReplyParser.readOrThrow(in, push -> consumers.process(new PushMessage(push)) == null);
     }
   }
 }

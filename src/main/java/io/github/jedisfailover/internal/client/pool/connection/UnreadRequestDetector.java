@@ -45,6 +45,10 @@ final class UnreadRequestDetector {
     inFlight++;
   }
 
+  boolean isInFlight() {
+    return inFlight > 0;
+  }
+
   boolean hasSeveralInFlight() {
     return inFlight > 1;
   }

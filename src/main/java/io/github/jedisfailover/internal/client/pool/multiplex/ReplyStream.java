@@ -1,28 +1,27 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
+import io.github.jedisfailover.internal.base.jedis.ReplyParser;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
 /**
- * Reads replies and push messages with Jedis' parser, and records when input arrives. Only one
- * thread at a time may read, but any thread may query the times.
+ * Reads replies and push messages, and records when input arrives. Only one thread at a time may
+ * read, but any thread may query the times.
  */
 @NullMarked
 public final class ReplyStream {
   private static final int BUFFER_BYTES = 32 << 10;
-  private static final byte PUSH = '>';
 
   private final MonotonicClock clock;
   private final Listener listener;
+  private final ReplyParser.Pushes pushes;
   private final Buffer in;
   private volatile long waitingSince; // 0 unless a read of the socket is in progress.
   private volatile long heardAt;
@@ -44,6 +43,11 @@ public final class ReplyStream {
   public ReplyStream(InputStream socket, MonotonicClock clock, Listener listener) {
     this.clock = clock;
     this.listener = listener;
+    pushes =
+        push -> {
+          listener.pushed(push);
+          return true;
+        };
     heardAt = clock.nanos();
     in = new Buffer(new TimedInput(socket));
   }
@@ -54,34 +58,7 @@ public final class ReplyStream {
    * @return the raw reply, or a {@link JedisDataException} for the server's error
    */
   public @Nullable Object next() {
-    boolean pushed = true;
-    while (pushed) { // Jedis before 8 would take a push message for a reply.
-      pushed = readPush();
-    }
-    return value();
-  }
-
-  /** Waits for input, and reads one push message. Returns false if a reply comes next. */
-  public boolean readPush() {
-    if (!in.peek(PUSH)) {
-      return false;
-    }
-    in.readByte();
-    List<@Nullable Object> parts = new ArrayList<>(2);
-    for (int left = in.readIntCrLf(); left > 0; left--) {
-      parts.add(value());
-    }
-    listener.pushed(parts);
-    return true;
-  }
-
-  @SuppressWarnings("deprecation") // Only this overload exists in all Jedis versions.
-  private @Nullable Object value() {
-    try {
-      return Protocol.read(in);
-    } catch (JedisDataException e) {
-      return e;
-    }
+    return ReplyParser.read(in, pushes);
   }
 
   /** Returns whether the buffer holds the beginning of another reply or push message. */

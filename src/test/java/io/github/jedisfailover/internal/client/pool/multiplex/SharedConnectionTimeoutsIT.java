@@ -85,7 +85,7 @@ class SharedConnectionTimeoutsIT {
     LiveConnections live = new LiveConnections(null, timeouts, MonotonicClock.SYSTEM);
     JedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(60_000).build();
     NodeSocket socket = new NodeSocket(HostAndPort.from(node.address().toString()), config, live);
-    NodeConnection connection = new NodeConnection(socket, 0, 0);
+    NodeConnection connection = NodeConnection.of(socket, 0, 0);
     connection.open(config);
     return new SharedNodeSocket(connection, live);
   }
