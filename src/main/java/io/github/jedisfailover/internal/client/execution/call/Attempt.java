@@ -252,7 +252,9 @@ public final class Attempt {
       if (connection.isBroken() && !isTimeout(e)) {
         lane.pool().doubtConnectionsAfter(connection);
       }
-      boolean mapped = write == null && connection.hasReplied() && !connection.isBroken();
+      // The exchange of a guarded read has already wrapped the exception of its builder.
+      boolean mapped =
+          guard == null && write == null && connection.hasReplied() && !connection.isBroken();
       throw mapped ? new ReplyBuilderException(e) : e;
     } catch (Error e) {
       lane.released();

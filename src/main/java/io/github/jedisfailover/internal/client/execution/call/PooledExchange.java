@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
+import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,11 @@ final class PooledExchange<T> implements Exchange<T> {
 
   @Override
   public T receive() {
-    return connection.questions().executeBetween(before, timeoutMillis, command, after);
+    try {
+      return connection.questions().executeBetween(before, timeoutMillis, command, after);
+    } catch (RuntimeException e) {
+      throw connection.hasReplied() ? new ReplyBuilderException(e) : e;
+    }
   }
 
   @Override

@@ -26,12 +26,16 @@ public interface Exchange<T> {
   void submit(
       @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after);
 
-  /** Waits for all replies, and returns the result of the read. */
+  /**
+   * Waits for all replies, and returns the result of the read. A single read throws its error
+   * reply, or a {@code ReplyBuilderException}, only after the replies to both checks have been
+   * read.
+   */
   T receive();
 
   /** Returns the reply to the check before the read, or null if it is not known to have arrived. */
   @Nullable Object replyBefore();
 
-  /** Returns the reply to the check after the read, once {@link #receive} has returned. */
+  /** Returns the reply to the check after the read, once {@link #receive} has ended. */
   @Nullable Object replyAfter();
 }

@@ -157,14 +157,15 @@ public final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(need, start, ReadCost.of(read), prefersMaster(read));
+    return new Call(
+        need, start, ReadCost.of(read), prefersMaster(read), CommandTraits.has(read, Trait.SCRIPT));
   }
 
   /** For reads that one node is to serve together. */
   public Call call(List<CommandArguments> reads, ReadCost cost, long start) {
     long since = ((CausalReads) past).since(reads);
     Need need = since == LastWriteTimes.NEVER ? bounds : bounds.since(since);
-    return new Call(need, start, cost, reads.stream().anyMatch(this::prefersMaster));
+    return new Call(need, start, cost, reads.stream().anyMatch(this::prefersMaster), false);
   }
 
   /** One read, with all its attempts. Not thread-safe. */
@@ -173,6 +174,7 @@ public final class ReadGuard {
     private final boolean slow;
     private final boolean expensive;
     private final boolean masterFirst;
+    private final boolean singleScript;
     private Need need;
     private boolean takesAny;
     private boolean mayProbe = true;
@@ -189,7 +191,8 @@ public final class ReadGuard {
     /**
      * @param need what it must see
      */
-    private Call(Need need, long start, ReadCost cost, boolean masterFirst) {
+    private Call(Need need, long start, ReadCost cost, boolean masterFirst, boolean singleScript) {
+      this.singleScript = singleScript;
       this.masterFirst = masterFirst;
       this.expensive = cost == ReadCost.EXPENSIVE;
       this.slow = cost != ReadCost.QUICK;
@@ -347,7 +350,8 @@ public final class ReadGuard {
     }
 
     /**
-     * Runs the read with its checks. On a borrowed connection {@link #probe} comes first.
+     * Runs the read with its checks, which an error must pass too. On a borrowed connection {@link
+     * #probe} comes first.
      *
      * @throws TooStaleException if the node is not proven to have what is needed, or not to the end
      *     of the read
@@ -356,16 +360,30 @@ public final class ReadGuard {
       CommandArguments question = question(lane, exchange.connection());
       CommandArguments last = lastQuestion(lane);
       exchange.submit(question, question == null || slow ? 0 : beginWait(lane), last);
-      // While an expensive read runs, the silence of its node means nothing.
-      T reply =
-          expensive ? lane.pool().evidence().whileBusy(exchange::receive) : exchange.receive();
+      T reply;
+      try {
+        // While an expensive read runs, the silence of its node means nothing.
+        reply =
+            expensive ? lane.pool().evidence().whileBusy(exchange::receive) : exchange.receive();
+      } catch (RuntimeException e) {
+        // A command's hook can fail before the read and its checks are sent.
+        if (ReadErrors.mayDependOnData(e, singleScript)
+            && (question == null || exchange.replyBefore() != null)) {
+          check(lane, exchange, last != null);
+        }
+        throw e;
+      }
+      check(lane, exchange, last != null);
+      return reply;
+    }
+
+    private void check(Lane lane, Exchange<?> exchange, boolean askedAfter) {
       if (checksRole) {
         boolean isMaster = HelloRole.allowsMaster(exchange.replyBefore());
         lane.pool().evidence().sawRole(isMaster, askedNanos);
         refuseUnless(isMaster, lane.pool().address());
       }
-      confirm(lane, last == null ? exchange.replyBefore() : exchange.replyAfter());
-      return reply;
+      confirm(lane, askedAfter ? exchange.replyAfter() : exchange.replyBefore());
     }
 
     /**

@@ -41,6 +41,7 @@ public final class PiggybackCommands {
     borrowerCommand = command.getArguments();
     replyBefore = null;
     replyAfter = null;
+    connection.beginCommand();
     try {
       return connection.executeCommand(command);
     } finally {
