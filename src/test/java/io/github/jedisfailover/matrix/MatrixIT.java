@@ -50,6 +50,7 @@ class MatrixIT {
               + "(redis.clients.jedis.RedisProtocol)",
           HA + "acceptance.durability.DurableWritesIT#anUnreplicatedWriteIsNotAcknowledged",
           HA + "acceptance.durability.DurableQueueIT",
+          HA + "acceptance.writes.SingleWaitIT",
           HA + "acceptance.cache.CachedRepliesIT",
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
@@ -74,6 +75,8 @@ class MatrixIT {
               "acceptance.durability.DurableWritesIT",
               "acceptance.durability.DurableQueueIT",
               "acceptance.safety.AtMostOnceIT",
+              "acceptance.writes.SingleWaitIT",
+              "acceptance.writes.WritePathsIT",
               "acceptance.calls.OwnRepliesIT",
               "acceptance.calls.PipelineIT",
               "matrix.EachClientTypeIT",

@@ -58,7 +58,7 @@ enum WritePath {
     return key -> append(client, key);
   }
 
-  private long append(RedisFailoverClient client, String key) {
+  long append(RedisFailoverClient client, String key) {
     return switch (this) {
       case POOLED, MULTIPLEXED -> client.rpush(key, ELEMENT);
       case PIPELINE -> pipelined(client.pipelined(), key);
