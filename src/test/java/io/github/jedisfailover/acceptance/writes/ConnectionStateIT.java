@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
+import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -127,6 +131,62 @@ class ConnectionStateIT {
       demote();
       assertThat(pipeline.syncAndReturnAll()).containsExactly(1L);
       assertThat(stage.one.calls("wait")).isPositive();
+    }
+  }
+
+  @Test
+  void theRestOfALongPipelineFollowsItsReplayedPart() {
+    try (RedisFailoverClient redis = stage.client();
+        Jedis spring = new JedisOverClient(redis)) {
+      Pipeline pipeline = spring.pipelined();
+      demote();
+      for (int i = 0; i < 10_000; i++) {
+        pipeline.incr("n");
+      }
+      Response<String> read = pipeline.get("n");
+      stage.master.kill();
+      for (int i = 0; i < 15_000; i++) {
+        pipeline.incr("n");
+      }
+      assertThat(pipeline.syncAndReturnAll()).hasSize(25_001).endsWith(25_000L);
+      assertThat(read.get()).isEqualTo("10000");
+    }
+  }
+
+  @ParameterizedTest(name = "own pipeline: {0}")
+  @ValueSource(booleans = {true, false})
+  void aWaitIsRetriedTogetherWithAllItsWrites(boolean own) {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.del("n");
+      AbstractPipeline pipeline = own ? redis.pipelined() : redis.as(RedisClient.class).pipelined();
+      Response<Long> count = pipeline.incr("n");
+      Response<Long> replicas = pipeline.waitReplicas("n", 1, 0);
+      demote();
+      pipeline.close();
+      assertThat(List.of(count.get(), replicas.get())).containsExactly(1L, 1L);
+    }
+  }
+
+  @ParameterizedTest(name = "own pipeline: {0}")
+  @ValueSource(booleans = {true, false})
+  void aWaitIsNotRetriedWithoutAWriteThatTheOldMasterAccepted(boolean own) throws Exception {
+    try (RedisServers servers = RedisServers.open();
+        WriteStage proxied = new WriteStage(servers)) {
+      RedisFailoverClient redis = proxied.client(Durability.ASYNC);
+      CommandProxy.Breakpoint second = proxied.proxy.breakAt("second");
+      Future<?> call =
+          proxied.start(
+              () -> {
+                try (AbstractPipeline pipeline =
+                    own ? redis.pipelined() : redis.as(RedisClient.class).pipelined()) {
+                  pipeline.incr("first");
+                  pipeline.incr("second");
+                  return pipeline.waitReplicas("n", 1, 0);
+                }
+              });
+      proxied.demoteAt(second, call);
+      assertThatThrownBy(() -> Waits.resultOf(call))
+          .hasCauseInstanceOf(OutcomeUnknownException.class);
     }
   }
 

@@ -9,6 +9,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.Arrays;
 import java.util.List;
@@ -89,6 +90,20 @@ class SingleWaitIT {
   }
 
   @Test
+  void aCallerThatPollsAwaitsTheSameOffsetUntilTheNextWrite() {
+    redis.incr("n");
+    await().until(() -> redis.waitReplicas("n", 0, 0) == 2);
+    stage.one.freeze();
+    stage.two.freeze();
+    try (AbstractTransaction marked = redis.transaction(false)) {
+      marked.get("n"); // It holds the connection that has sent the marker.
+      assertThatThrownBy(() -> redis.eval("redis.call('INCR', 'n') return {err='failed'}"))
+          .isInstanceOf(JedisDataException.class);
+    }
+    assertThat(redis.waitReplicas("n", 0, 0)).isZero();
+  }
+
+  @Test
   void withoutAMarkerWaitConfirmsNothing() {
     freezeReplicas();
     AbstractTransaction holder = writeElsewhere();
@@ -116,11 +131,18 @@ class SingleWaitIT {
     try (holder) {
       assertThat(redis.waitAOF("n", 1, 0, 50).getKey()).isZero();
       onMaster("CONFIG SET appendfsync always");
+      redis.incr("n");
       assertThat(redis.waitAOF("n", 1, 0, 0).getKey()).isEqualTo(1);
+      redis.incr("n");
+      onMaster("CONFIG SET min-replicas-to-write 5");
+      assertThatThrownBy(() -> redis.waitAOF("n", 1, 0, 0))
+          .isInstanceOf(JedisDataException.class)
+          .hasMessageContaining("NOREPLICAS");
     }
   }
 
   @Test
+  @NeedsRedis7("marker before a single WAIT that a switchover could pause")
   void aWaitThatASwitchoverPausesContinuesAtTheNewMaster() throws Exception {
     redis.incr("n");
     onMaster("CLIENT PAUSE 600000 WRITE");

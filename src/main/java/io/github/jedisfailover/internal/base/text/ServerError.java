@@ -26,6 +26,8 @@ public enum ServerError {
   READONLY("READONLY"),
   /** A replica rejected {@code WAIT}. */
   WAIT_AT_REPLICA("ERR WAIT cannot be used with replica"),
+  /** A replica rejected {@code WAITAOF}. */
+  WAITAOF_AT_REPLICA("ERR WAITAOF cannot be used with replica"),
   /** The server is loading its dataset. */
   LOADING("LOADING"),
   /** The server is running a slow script, function or module command. */

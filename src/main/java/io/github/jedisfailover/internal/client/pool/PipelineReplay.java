@@ -14,8 +14,8 @@ public interface PipelineReplay {
   /**
    * Runs the commands that had no effect, or throws if that is not safe.
    *
-   * @param commands the pipeline from the first refused command on
-   * @param replies the demoted master's replies to them
+   * @param commands a part of the pipeline that includes the first refused command, or a later part
+   * @param replies the demoted master's replies to them; empty if they were not sent
    * @return one reply per command, including the server's errors
    */
   List<Object> run(NodePool demoted, List<CommandArguments> commands, List<Object> replies);

@@ -55,6 +55,7 @@ final class BatchCall {
   private final WriteRecovery recovery;
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
+  private boolean wrote; // Whether a node has answered a write, which a later WAIT must cover.
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
   private UnconfirmedWrite doubt; // null unless there are replies that may not last
@@ -287,6 +288,13 @@ final class BatchCall {
             effect.atReplica(context.scripts().withText(command.command().getArguments()));
         effect = atReplica != effect && rounds.awaitReplaced(node) ? atReplica : effect;
       }
+      if (demoted
+          && !wrote
+          && command.reply() instanceof JedisDataException error
+          && ReplyEffect.isWaitAtReplica(error.getMessage())) {
+        effect = ReplyEffect.REFUSED;
+      }
+      wrote |= effect.mayHaveRun() && isWrite(command);
       replies.add(reply(command, effect));
       demoted |= effect.isDemotion();
     }

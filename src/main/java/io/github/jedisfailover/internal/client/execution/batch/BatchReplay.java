@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.batch;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -21,10 +22,16 @@ public record BatchReplay(BatchExecutor batches) implements PipelineReplay {
     List<QueuedCommand<?>> again = new ArrayList<>(commands.size());
     for (int i = 0; i < commands.size(); i++) {
       again.add(batches.queue(new CommandObject<>(commands.get(i), BuilderFactory.RAW_OBJECT)));
+    }
+    for (int i = 0; i < answered.size(); i++) {
       again.get(i).arrived(answered.get(i));
     }
     try {
-      batches.resume(again, demoted);
+      if (answered.isEmpty()) {
+        batches.run(again, CommandIntent.MASTER_ONLY);
+      } else {
+        batches.resume(again, demoted);
+      }
     } catch (OutcomeUnknownException e) {
       throw e;
     } catch (JedisException e) {

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
+import io.github.jedisfailover.internal.client.execution.durability.WaitPreparation;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
@@ -79,12 +80,17 @@ final class RepeatedCall<T> {
     this.write = write;
     this.connections =
         CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES)
-            ? Lender.POOL.andThen(
-                context.writes().waitCommand().prepare(command.getArguments(), rounds.deadline())
-                    ::mark)
+            ? afterMarker()
             : Lender.POOL;
     this.recovery = new WriteRecovery(context);
     this.blocked = Blocked.of(command, start);
+  }
+
+  private Lender afterMarker() {
+    WaitPreparation wait =
+        context.writes().waitCommand().prepare(command.getArguments(), rounds.deadline());
+    return Lender.POOL.andThen(
+        (pool, connection) -> wait.mark(pool, connection, context.following().writeGeneration()));
   }
 
   T run() {

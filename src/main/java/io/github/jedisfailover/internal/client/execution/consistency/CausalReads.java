@@ -33,6 +33,7 @@ import redis.clients.jedis.args.Rawable;
 public final class CausalReads implements ReadRequirement, CommandListener {
 
   private final CommandClassifier classifier = new CommandClassifier();
+  private final WriteGeneration generation = new WriteGeneration();
   private final MonotonicClock clock;
   private final OwnedThreadLocal<LastRead> lastReads = new OwnedThreadLocal<>(LastRead::new);
   private volatile LastWriteTimes writeTimes = new LastWriteTimes();
@@ -130,6 +131,11 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     }
   }
 
+  /** See {@link WriteGeneration#current}. It does not depend on the consistency setting. */
+  public long writeGeneration() {
+    return generation.current();
+  }
+
   /** Returns when this JVM last ran a write for which Redis sends no invalidations. */
   long lastUntrackedWrite() {
     return writeTimes.lastUntracked();
@@ -186,6 +192,7 @@ public final class CausalReads implements ReadRequirement, CommandListener {
 
   /** The reply has arrived, so the command ran before {@code now}. */
   private void record(CommandArguments command, @Nullable Object reply, int thread, long now) {
+    generation.ended(command);
     changed(command, now);
     writeTimes.wasAtMaster(thread, now);
     if (JobsAndLocks.isIn(command, reply) || WideWrites.contain(command)) {

@@ -4,7 +4,6 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
@@ -18,6 +17,7 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -250,7 +250,7 @@ public final class DurableWrite implements WriteCheck {
     // A node that refuses the test for its role or state refuses the write too.
     if (!(none.failure() instanceof JedisDataException error)
         || FailureClassifier.isRefusal(error.getMessage())
-        || ServerError.of(error) == ServerError.WAIT_AT_REPLICA) {
+        || ReplyEffect.isWaitAtReplica(error.getMessage())) {
       return null;
     }
     String text =

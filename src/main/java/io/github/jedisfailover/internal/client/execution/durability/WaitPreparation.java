@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
-import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +41,14 @@ public final class WaitPreparation {
    * Sends a marker. A switchover pauses it, so the call continues at the next master if that has
    * all writes of the previous one.
    *
+   * <p>A connection needs no further marker until the client writes again. Each marker would move
+   * the awaited offset, so that a caller who polls might never see it acknowledged.
+   *
+   * @param generation identifies the client's writes so far
    * @throws LeaseFailedException if the call must try again
    * @throws JedisDataException if the server accepts no marker
    */
-  public void mark(NodePool master, NodeConnection connection) {
+  public void mark(NodePool master, NodeConnection connection, long generation) {
     Position required = demotedAt;
     if (required != null
         && MasterQuery.beforeRetry(master.address(), connection)
@@ -54,10 +57,13 @@ public final class WaitPreparation {
       throw new JedisConnectionException(
           "The master was replaced by a node that may lack some of its writes");
     }
-    CommandArguments marker = markers.first();
+    // A marker for WAIT may not have entered the append-only file.
+    long stamp = "WAIT".equals(name) ? generation : -generation;
+    CommandArguments marker = connection.markedGeneration() == stamp ? null : markers.first();
     while (marker != null) {
       marker = send(marker, master, connection);
     }
+    connection.markedGeneration(stamp);
   }
 
   /** Returns the marker to try next, or null if the connection is ready. */
@@ -77,7 +83,7 @@ public final class WaitPreparation {
     }
     CommandArguments next = markers.after(marker, error);
     if (next == null) {
-      throw ReplyEffect.isRefusal(error.getMessage()) ? error : withoutMarker(master, error);
+      throw withoutMarker(master, error);
     }
     return next;
   }
@@ -92,7 +98,7 @@ public final class WaitPreparation {
 
   private JedisDataException withoutMarker(NodePool master, JedisDataException error) {
     String text =
-        "%s was not sent because it would not cover earlier writes: %s accepts no marker command (%s). Grant +function|restore, or send it in one pipeline with the writes";
+        "%s was not sent because it would not cover earlier writes: %s accepts no marker command (%s). Send it in one pipeline with the writes, or grant +function|restore if a permission is missing";
     return new JedisDataException(
         text.formatted(name, master.address(), error.getMessage()), error);
   }

@@ -61,6 +61,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private boolean replied; // only touched by the borrower
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
   private CheckedWrites checked; // null unless somebody looks after its writes
+  private long markedGeneration; // Only the borrower uses it.
   private boolean inMany;
   private boolean untraced = true; // True during the handshake and a PING.
   private boolean blocking; // Whether the last command was a blocking one.
@@ -304,6 +305,15 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     }
   }
 
+  /** Identifies the client's writes that a marker on this connection has followed; 0 for none. */
+  public long markedGeneration() {
+    return markedGeneration;
+  }
+
+  public void markedGeneration(long generation) {
+    markedGeneration = generation;
+  }
+
   public KnownScripts scripts() {
     scripts = scripts == null ? new KnownScripts() : scripts;
     return scripts;
@@ -329,6 +339,9 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
 
   @Override
   protected Object readProtocolWithCheckingBroken() {
+    if (isSuperseded()) {
+      throw new JedisConnectionException("The connection's master was demoted during a pipeline");
+    }
     if (unanswered != null && !inMany) {
       unanswered.answeredOne(); // This comes first, because an error reply is thrown.
     }
@@ -463,6 +476,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     try {
       return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
     } catch (RuntimeException e) {
+      unanswered = null;
       setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
       throw e;
     }
@@ -484,6 +498,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
         checked.whole(() -> unanswered.fetchEarly(this::getAll));
       }
     } catch (RuntimeException e) {
+      unanswered = null;
       setBroken(); // These replies are lost, and later ones would take their places.
       throw e;
     }
@@ -520,6 +535,10 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     }
     if (unanswered != null && unanswered.isFull()) {
       fetchEarly(); // First, because it may flush.
+    }
+    if (isSuperseded()) {
+      unanswered.sends(command);
+      return;
     }
     leftovers.sent(command);
     blocking = command.isBlocking();

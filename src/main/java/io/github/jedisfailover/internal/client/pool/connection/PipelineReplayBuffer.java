@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.args.Rawable;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -33,7 +36,10 @@ final class PipelineReplayBuffer {
     this.replay = replay;
   }
 
-  /** Runs the refused end of a pipeline on the next master, and returns a reply per command. */
+  /**
+   * Runs the end of a pipeline on the next master, and returns a reply per command. Commands that
+   * were not sent come without replies.
+   */
   public interface Replay {
     List<Object> run(List<CommandArguments> commands, List<Object> repliesOfDemotedMaster);
   }
@@ -48,9 +54,12 @@ final class PipelineReplayBuffer {
     return !tied && (bytes >= MAX_BYTES || sent.size() >= MAX_COMMANDS);
   }
 
-  /** Whether a pipeline was replayed, and no later command depends on this connection. */
+  /**
+   * Whether a pipeline was replayed. Its further commands must then not be sent on this connection,
+   * whose reads could miss the replayed writes.
+   */
   boolean isSuperseded() {
-    return replayed && !tied;
+    return replayed;
   }
 
   /** Fetches the outstanding replies, and returns them. */
@@ -63,6 +72,12 @@ final class PipelineReplayBuffer {
   /** Records a command before it is sent. */
   void sends(CommandArguments command) {
     if (tied || CommandTraits.has(command, Trait.BINDS_CONNECTION)) {
+      if (replayed) {
+        throw new NotAppliedException(
+            CommandNames.name(command)
+                + " was not sent because the pipeline has left its demoted master",
+            null);
+      }
       tied = true;
       sent.clear();
       return;
@@ -90,20 +105,36 @@ final class PipelineReplayBuffer {
   }
 
   private List<Object> readAndReplay(int count, Replies connection) {
-    List<Object> replies = connection.read(count);
+    List<Object> replies = replayed ? runUnsent(count) : replayRefused(connection.read(count));
+    sent.subList(0, Math.min(count, sent.size())).clear();
+    bytes = sent.isEmpty() ? 0 : bytes;
+    return replies;
+  }
+
+  private List<Object> runUnsent(int count) {
+    if (count != sent.size()) {
+      throw new JedisConnectionException(
+          "The pipeline has left its demoted master, and these replies are not available");
+    }
+    return count == 0 ? List.of() : replay.run(sent, List.of());
+  }
+
+  private List<Object> replayRefused(List<Object> replies) {
+    int count = replies.size();
     int first = 0;
     while (first < count && !isDemotion(replies.get(first))) {
       first++;
     }
-    if (first < count && !tied && sent.size() >= count) {
-      List<Object> rest = replay.run(sent.subList(first, count), replies.subList(first, count));
-      replies = new ArrayList<>(replies.subList(0, first));
-      replies.addAll(rest);
-      replayed = true;
+    if (first == count || tied || sent.size() < count) {
+      return replies;
     }
-    sent.subList(0, Math.min(count, sent.size())).clear();
-    bytes = sent.isEmpty() ? 0 : bytes;
-    return replies;
+    if (sent.stream().anyMatch(command -> CommandTraits.has(command, Trait.AWAITS_WRITES))) {
+      first = 0; // The replay must know whether the demoted master has accepted a write.
+    }
+    List<Object> all = new ArrayList<>(replies.subList(0, first));
+    all.addAll(replay.run(sent.subList(first, count), replies.subList(first, count)));
+    replayed = sent.size() == count;
+    return all;
   }
 
   private static boolean isDemotion(Object reply) {

@@ -130,6 +130,15 @@ public enum ReplyEffect {
     return REFUSALS.contains(ServerError.of(error));
   }
 
+  /**
+   * Returns whether a replica has rejected {@code WAIT} or {@code WAITAOF}. The next master can
+   * answer instead only if it also gets all the writes that the command waits for.
+   */
+  public static boolean isWaitAtReplica(@Nullable String error) {
+    ServerError kind = ServerError.of(error);
+    return kind == ServerError.WAIT_AT_REPLICA || kind == ServerError.WAITAOF_AT_REPLICA;
+  }
+
   /** Returns whether the node's state has made it discard a whole transaction at {@code EXEC}. */
   public static boolean isRefusedTransaction(@Nullable String error) {
     return error != null

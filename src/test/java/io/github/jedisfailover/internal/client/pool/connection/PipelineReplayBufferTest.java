@@ -49,7 +49,7 @@ class PipelineReplayBufferTest {
     assertThat(unanswered.replies(3, this::read)).containsExactly("OK", "again", "again");
     assertThat(runAgain).containsExactly(Command.INCR, Command.GET);
     send(Command.INCR, 1L);
-    assertThat(unanswered.replies(1, this::read)).containsExactly(1L);
+    assertThat(unanswered.replies(1, this::read)).containsExactly("again");
   }
 
   @Test
