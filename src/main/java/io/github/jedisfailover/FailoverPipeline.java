@@ -62,6 +62,7 @@ public final class FailoverPipeline extends AbstractPipeline {
   private int done;
   private long bytes; // of what is kept
   private boolean wrote;
+  private boolean sentWrites;
   private boolean closed;
 
   FailoverPipeline(CommandObjects commands, BatchExecutor batches, int maxBuffered) {
@@ -149,7 +150,12 @@ public final class FailoverPipeline extends AbstractPipeline {
       return;
     }
     try {
-      batches.run(batch, wrote ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE);
+      if (sentWrites) {
+        batches.runAfterWrites(batch);
+      } else {
+        sentWrites = wrote;
+        batches.run(batch, wrote ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE);
+      }
       done = sinceSync.size();
       bytes = 0;
     } catch (RuntimeException | Error e) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
@@ -101,6 +102,29 @@ class SingleWaitIT {
           .isInstanceOf(JedisDataException.class);
     }
     assertThat(redis.waitReplicas("n", 0, 0)).isZero();
+  }
+
+  @Test
+  void aPipelinesWaitCoversItsEarlierBatches() {
+    freezeReplicas();
+    FaultStage.warmUp(redis, 2);
+    try (AbstractPipeline pipeline = redis.pipelined(1)) {
+      pipeline.incr("n");
+      try (AbstractTransaction holder = redis.transaction(false)) {
+        holder.get("n"); // It holds the connection that has written.
+        assertThat(pipeline.waitReplicas("n", 1, 50).get()).isZero();
+      }
+    }
+  }
+
+  @Test
+  void aWaitWithoutANewMarkerNoticesASwitchover() {
+    redis.incr("n");
+    redis.waitReplicas("n", 2, 0);
+    onMaster("FAILOVER TO " + stage.one.address().host() + " " + stage.one.port());
+    await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+    stage.source.onHint(() -> stage.source.say(stage.one, stage.master));
+    assertThat(redis.waitReplicas("n", 1, 0)).isEqualTo(1);
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -35,6 +36,7 @@ import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -56,6 +58,7 @@ final class BatchCall {
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
   private boolean wrote; // Whether a node has answered a write, which a later WAIT must cover.
+  private Lender connections = Lender.POOL;
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
   private UnconfirmedWrite doubt; // null unless there are replies that may not last
@@ -82,6 +85,20 @@ final class BatchCall {
 
   private static boolean isWrite(QueuedCommand<?> command) {
     return !command.reads() && DataWrites.contain(command.command().getArguments());
+  }
+
+  /** Lets a WAIT cover the pipeline's earlier batches, which may have used other connections. */
+  void followsWrites() {
+    for (QueuedCommand<?> queued : commands) {
+      CommandArguments command = queued.command().getArguments();
+      if (AlwaysReplicatedWrites.contain(command)) {
+        return; // It has the effect of a marker.
+      }
+      if (CommandTraits.has(command, Trait.AWAITS_WRITES)) {
+        connections = context.lenderForWait(command, rounds.deadline());
+        return;
+      }
+    }
   }
 
   /** A pipeline of Jedis' own has made the first attempt, and each command has its reply. */
@@ -142,7 +159,7 @@ final class BatchCall {
               context.scripts(),
               rounds,
               write,
-              recovery.forNextAttempt(Lender.POOL));
+              recovery.forNextAttempt(connections));
       error = attempt.error();
       if (attempt.failure() instanceof VerdictRevokedException revoked) {
         last = revoked;

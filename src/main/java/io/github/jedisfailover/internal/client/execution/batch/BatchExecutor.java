@@ -90,6 +90,11 @@ public final class BatchExecutor {
     run(commands, wanted, call -> {});
   }
 
+  /** Runs a further batch of a pipeline that has written. */
+  public void runAfterWrites(List<QueuedCommand<?>> commands) {
+    run(commands, CommandIntent.MASTER_ONLY, BatchCall::followsWrites);
+  }
+
   /** Goes on with commands that have the replies of a demoted master. */
   void resume(List<QueuedCommand<?>> commands, NodePool demoted) {
     run(commands, CommandIntent.MASTER_ONLY, call -> call.attemptedAt(demoted));

@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.client.execution.batch;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
-import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +27,7 @@ public record BatchReplay(BatchExecutor batches) implements PipelineReplay {
     }
     try {
       if (answered.isEmpty()) {
-        batches.run(again, CommandIntent.MASTER_ONLY);
+        batches.runAfterWrites(again);
       } else {
         batches.resume(again, demoted);
       }

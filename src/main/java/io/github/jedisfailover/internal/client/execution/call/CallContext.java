@@ -3,9 +3,12 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
 import io.github.jedisfailover.internal.client.execution.durability.CallScope;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.durability.WaitPreparation;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -67,6 +70,13 @@ public record CallContext(
     return reply instanceof JedisDataException error
         ? ReplyEffect.of(error.getMessage(), scripts.withText(command))
         : ReplyEffect.ANSWERED;
+  }
+
+  /** Supplies connections on which this WAIT or WAITAOF covers the client's earlier writes. */
+  public Lender lenderForWait(CommandArguments command, Deadline deadline) {
+    WaitPreparation wait = writes.waitCommand().prepare(command, deadline);
+    return Lender.POOL.andThen(
+        (pool, connection) -> wait.mark(pool, connection, following.writeGeneration()));
   }
 
   /** Notes that a node has run a command without an error. */

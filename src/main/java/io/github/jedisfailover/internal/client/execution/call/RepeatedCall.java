@@ -10,7 +10,6 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
-import io.github.jedisfailover.internal.client.execution.durability.WaitPreparation;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
@@ -80,17 +79,10 @@ final class RepeatedCall<T> {
     this.write = write;
     this.connections =
         CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES)
-            ? afterMarker()
+            ? context.lenderForWait(command.getArguments(), rounds.deadline())
             : Lender.POOL;
     this.recovery = new WriteRecovery(context);
     this.blocked = Blocked.of(command, start);
-  }
-
-  private Lender afterMarker() {
-    WaitPreparation wait =
-        context.writes().waitCommand().prepare(command.getArguments(), rounds.deadline());
-    return Lender.POOL.andThen(
-        (pool, connection) -> wait.mark(pool, connection, context.following().writeGeneration()));
   }
 
   T run() {

@@ -60,24 +60,30 @@ public final class WaitPreparation {
     // A marker for WAIT may not have entered the append-only file.
     long stamp = "WAIT".equals(name) ? generation : -generation;
     CommandArguments marker = connection.markedGeneration() == stamp ? null : markers.first();
-    while (marker != null) {
+    do {
       marker = send(marker, master, connection);
-    }
+    } while (marker != null);
     connection.markedGeneration(stamp);
   }
 
-  /** Returns the marker to try next, or null if the connection is ready. */
+  /**
+   * Checks the role behind the marker, if any. Returns the marker to try next, or null if the
+   * connection is ready.
+   */
   private @Nullable CommandArguments send(
-      CommandArguments marker, NodePool master, NodeConnection connection) {
-    connection.ask(marker);
+      @Nullable CommandArguments marker, NodePool master, NodeConnection connection) {
+    if (marker != null) {
+      connection.ask(marker);
+    }
     connection.ask(HelloRole.QUERY); // A replica accepts PUBLISH too.
     int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, deadline.leftNanos() / 1_000_000));
     Object reply = connection.questions().blockingReplyWithin(millis);
-    Object hello = connection.questions().replyWithin(0);
+    Object hello = marker == null ? reply : connection.questions().replyWithin(0);
     if (!HelloRole.allowsMaster(hello)) {
       throw demotion(master, connection);
     }
-    if (!(reply instanceof JedisDataException error)
+    if (marker == null
+        || !(reply instanceof JedisDataException error)
         || NEEDS_NO_MARKER.matcher(HelloRole.field(hello, "version")).matches()) {
       return null;
     }
