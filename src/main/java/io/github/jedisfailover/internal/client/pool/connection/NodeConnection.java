@@ -56,6 +56,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private long lentAt; // only touched by the borrower
   private final UnreadRequestDetector request;
   private final ServerIdentity server;
+  private final ReplyParser.Pushes strayPushes = this::isStray;
   private final PiggybackCommands questions = new PiggybackCommands(this);
   private PendingCommands transcript; // null if nobody wants to know
   private boolean replied; // only touched by the borrower
@@ -353,7 +354,11 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
    * invalidation, for the reply to a command.
    */
   protected Object protocolRead(RedisInputStream in) {
-    return ReplyParser.readOrThrow(in, push -> request.isInFlight() && !PubSubPushes.contain(push));
+    return ReplyParser.readOrThrow(in, strayPushes);
+  }
+
+  private boolean isStray(List<Object> push) {
+    return request.isInFlight() && !PubSubPushes.contain(push);
   }
 
   private Object readBetween() {
@@ -663,14 +668,24 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
    * Overrides the parser of Jedis 8, and keeps its push consumers. This is a separate class because
    * reflection on its methods fails with earlier versions, which lack a parameter's type.
    */
-  private static final class Jedis8Connection extends NodeConnection {
+  private static final class Jedis8Connection extends NodeConnection implements ReplyParser.Pushes {
+    private PushConsumerChain chain; // A lambda would cost an allocation for each reply.
+
     Jedis8Connection(NodeSocket socket, int era, int ends) {
       super(socket, era, ends);
     }
 
     @Override
     protected Object protocolRead(RedisInputStream in, PushConsumerChain consumers) {
-      return ReplyParser.readOrThrow(in, push -> consumers.process(new PushMessage(push)) == null);
+      if (chain != consumers) {
+        chain = consumers;
+      }
+      return ReplyParser.readOrThrow(in, this);
+    }
+
+    @Override
+    public boolean consume(List<Object> push) {
+      return chain.process(new PushMessage(push)) == null;
     }
   }
 }
