@@ -480,7 +480,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   public List<Object> getMany(int count) {
     try {
       return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       unanswered = null;
       setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
       throw e;
@@ -502,7 +502,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
       } else {
         checked.whole(() -> unanswered.fetchEarly(this::getAll));
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       unanswered = null;
       setBroken(); // These replies are lost, and later ones would take their places.
       throw e;
