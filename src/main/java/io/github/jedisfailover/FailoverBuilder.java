@@ -333,6 +333,33 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets whether a write without a reply is retried if the new master provably lacks it; default
+   * {@code false}. The proof needs Redis 7.0 and a marker key, which {@code SCAN} and {@code
+   * DBSIZE} show. Unless a socket timeout is set, a sent write also waits for a stalled master
+   * until {@link #callTimeout}. The manual states the guarantee under <em>Retried writes</em>.
+   *
+   * @param enabled {@code true} is recommended
+   * @return this builder
+   */
+  public final B retryWrites(boolean enabled) {
+    config.retryWrites(enabled);
+    return self();
+  }
+
+  /**
+   * Sets the prefix of the marker keys of {@link #retryWrites}; default {@code
+   * jedis-failover-sent-}. Set it if an ACL restricts the user's keys.
+   *
+   * @param prefix 1 to 128 printable ASCII characters without spaces or commas
+   * @return this builder
+   * @throws IllegalArgumentException if the prefix is invalid
+   */
+  public final B retryWritesKeyPrefix(String prefix) {
+    config.retryWritesKeyPrefix(prefix);
+    return self();
+  }
+
+  /**
    * Deadline of one call with all its waits and repeats, 1 ms to 1 h; default 10 s. A reply that is
    * already being waited for is bounded by the socket time-out instead.
    *

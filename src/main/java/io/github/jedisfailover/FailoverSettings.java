@@ -186,7 +186,7 @@ public final class FailoverSettings {
     return change(
         "socketTimeout",
         c -> c.clientConfig().getSocketTimeoutMillis() + " ms",
-        b -> b.clientConfig(connections().socketTimeoutMillis(millis).build()));
+        b -> b.socketTimeout(Duration.ofMillis(millis)));
   }
 
   /**

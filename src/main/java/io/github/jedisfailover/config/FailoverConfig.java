@@ -17,6 +17,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.csc.CacheConfig;
 
 /**
@@ -40,6 +41,9 @@ public final class FailoverConfig {
   private final boolean subscribeByReadFrom;
   private final boolean touchKeys;
   private final RetryPolicy retry;
+  private final boolean retryWrites;
+  private final String retryWritesKeyPrefix;
+  private final boolean socketTimeoutExplicit;
   private final Duration callTimeout;
   private final Duration startTimeout;
   private final int warmConnections;
@@ -66,6 +70,9 @@ public final class FailoverConfig {
     this.subscribeByReadFrom = b.subscribeByReadFrom;
     this.touchKeys = b.touchKeys;
     this.retry = b.retry;
+    this.retryWrites = b.retryWrites;
+    this.retryWritesKeyPrefix = b.retryWritesKeyPrefix;
+    this.socketTimeoutExplicit = b.socketTimeoutExplicit;
     this.callTimeout = b.callTimeout;
     this.startTimeout = b.startTimeout;
     this.warmConnections = b.warmConnections;
@@ -106,6 +113,9 @@ public final class FailoverConfig {
     copy.subscribeByReadFrom = subscribeByReadFrom;
     copy.touchKeys = touchKeys;
     copy.retry = retry;
+    copy.retryWrites = retryWrites;
+    copy.retryWritesKeyPrefix = retryWritesKeyPrefix;
+    copy.socketTimeoutExplicit = socketTimeoutExplicit;
     copy.callTimeout = callTimeout;
     copy.startTimeout = startTimeout;
     copy.warmConnections = warmConnections;
@@ -221,6 +231,37 @@ public final class FailoverConfig {
   }
 
   /**
+   * Returns whether a write without a reply is retried if the new master provably lacks it.
+   *
+   * @return {@code false} by default and in every preset
+   */
+  public boolean retryWrites() {
+    return retryWrites;
+  }
+
+  /**
+   * Returns the prefix of the marker keys of {@link #retryWrites()}.
+   *
+   * @return {@code jedis-failover-sent-} by default
+   */
+  public String retryWritesKeyPrefix() {
+    return retryWritesKeyPrefix;
+  }
+
+  /**
+   * Returns whether a sent write waits for its reply beyond the socket timeout, until {@link
+   * #callTimeout()} or a change of the master.
+   *
+   * @return {@code true} if {@link #retryWrites()} is on, and the socket timeout is Jedis' default
+   *     of 2 s and was not {@linkplain Builder#socketTimeout set explicitly}
+   */
+  public boolean writesOutlastSocketTimeout() {
+    return retryWrites
+        && !socketTimeoutExplicit
+        && clientConfig.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT;
+  }
+
+  /**
    * Deadline of one call over all its attempts.
    *
    * @return the duration
@@ -329,6 +370,9 @@ public final class FailoverConfig {
     private boolean subscribeByReadFrom;
     private boolean touchKeys = true;
     private RetryPolicy retry = RetryPolicy.DEFAULT;
+    private boolean retryWrites;
+    private String retryWritesKeyPrefix = "jedis-failover-sent-";
+    private boolean socketTimeoutExplicit;
     private Duration callTimeout = Duration.ofSeconds(10);
     private Duration startTimeout = Duration.ofSeconds(10);
     private int warmConnections = 8;
@@ -454,6 +498,21 @@ public final class FailoverConfig {
     }
 
     /**
+     * Sets the socket timeout of the current {@link #clientConfig}, and makes it apply to the
+     * writes of {@link #retryWrites} even if it is 2 s. In a {@code JedisClientConfig}, that value
+     * cannot be distinguished from the default. A later {@code clientConfig} replaces the duration.
+     *
+     * @param timeout 1 ms to 1 h, in whole milliseconds
+     * @return this builder
+     * @throws IllegalArgumentException if out of range
+     */
+    public Builder socketTimeout(Duration timeout) {
+      Checks.between("socketTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
+      this.socketTimeoutExplicit = true;
+      return socketTimeouts(Duration.ofMillis(clientConfig.getConnectionTimeoutMillis()), timeout);
+    }
+
+    /**
      * Sizes and limits of each node's pool; default {@link ConnectionPoolConfig}. Its {@code
      * maxWait} bounds one attempt, {@link #callTimeout} all of them.
      *
@@ -524,6 +583,33 @@ public final class FailoverConfig {
      */
     public Builder retry(RetryPolicy policy) {
       this.retry = Objects.requireNonNull(policy, "retry");
+      return this;
+    }
+
+    /**
+     * Sets whether a write without a reply is retried if the new master provably lacks it; default
+     * {@code false}. The proof needs Redis 7.0 and a marker key, which {@code SCAN} and {@code
+     * DBSIZE} show. Unless a socket timeout is set, a sent write also waits for a stalled master
+     * until {@link #callTimeout}. The manual states the guarantee under <em>Retried writes</em>.
+     *
+     * @param enabled {@code true} is recommended
+     * @return this builder
+     */
+    public Builder retryWrites(boolean enabled) {
+      this.retryWrites = enabled;
+      return this;
+    }
+
+    /**
+     * Sets the prefix of the marker keys of {@link #retryWrites}; default {@code
+     * jedis-failover-sent-}. Set it if an ACL restricts the user's keys.
+     *
+     * @param prefix 1 to 128 printable ASCII characters without spaces or commas
+     * @return this builder
+     * @throws IllegalArgumentException if the prefix is invalid
+     */
+    public Builder retryWritesKeyPrefix(String prefix) {
+      this.retryWritesKeyPrefix = Checks.name("retryWritesKeyPrefix", prefix);
       return this;
     }
 

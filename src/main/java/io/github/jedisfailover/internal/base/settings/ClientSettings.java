@@ -142,6 +142,17 @@ final class ClientSettings {
             .about("Classes of commands that are retried even if their outcome is unknown.", "read")
             .shown(c -> c.retry().repeats())
             .live(),
+        Setting.of("retryWrites", Boolean.class, (d, t) -> d.client.retryWrites(t.truth()))
+            .about(
+                "Whether a write without a reply is retried if the new master provably lacks it. The client stores a marker key for the proof.",
+                "false")
+            .shown(FailoverConfig::retryWrites),
+        Setting.of(
+                "retryWritesKeyPrefix",
+                String.class,
+                (d, t) -> d.client.retryWritesKeyPrefix(t.value()))
+            .about("Prefix of the marker keys, for an ACL that restricts keys.", "jedis-failover-sent-")
+            .shown(FailoverConfig::retryWritesKeyPrefix),
         Setting.of("jmx", Boolean.class, (d, t) -> d.jmx = t.truth())
             .about(
                 "Whether the client is registered as an MBean, which can also start a switchover.",

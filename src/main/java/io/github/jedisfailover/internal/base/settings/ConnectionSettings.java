@@ -58,11 +58,7 @@ final class ConnectionSettings {
             .about("Timeout for opening a connection.", "2s")
             .shown(c -> c.clientConfig().getConnectionTimeoutMillis() + " ms")
             .live(),
-        Setting.of(
-                "socketTimeout",
-                Duration.class,
-                (d, t) ->
-                    number(d, millis(t, 1), DefaultJedisClientConfig.Builder::socketTimeoutMillis))
+        Setting.of("socketTimeout", Duration.class, ConnectionSettings::socketTimeout)
             .about("Timeout for the reply to a command.", "2s")
             .shown(c -> c.clientConfig().getSocketTimeoutMillis() + " ms")
             .live(),
@@ -108,6 +104,13 @@ final class ConnectionSettings {
 
   private static int millis(Text text, long min) {
     return (int) text.duration(Duration.ofMillis(min), MAX_TIMEOUT).toMillis();
+  }
+
+  private static void socketTimeout(Draft draft, Text text) {
+    int millis = millis(text, 1);
+    draft.client.socketTimeout(Duration.ofMillis(millis));
+    // The value also overrides a clientConfig or a preset that is set later.
+    number(draft, millis, DefaultJedisClientConfig.Builder::socketTimeoutMillis);
   }
 
   private static void connectionName(Draft draft, Text text) {
