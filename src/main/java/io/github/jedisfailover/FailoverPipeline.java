@@ -36,6 +36,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
  *       OutcomeUnknownException} too.
  * </ul>
  *
+ * <p>With {@code retryWrites}, a batch that the next master provably lacks is sent again whole, and
+ * its earlier replies are discarded. Below the durability {@code replicated}, that applies only to
+ * the first batch with writes since {@link #sync()}.
+ *
  * <p>If a command ends without an answer of a node, {@link #sync()}, {@link #syncAndReturnAll()}
  * and {@link #close()} throw after all responses are settled: {@code OutcomeUnknownException} if
  * some outcome is unknown, else {@code NotAppliedException}, {@code MasterUnavailableException} or
@@ -63,6 +67,8 @@ public final class FailoverPipeline extends AbstractPipeline {
   private long bytes; // of what is kept
   private boolean wrote;
   private boolean sentWrites;
+  private boolean buffersWrites;
+  private boolean sentWritesSinceSync;
   private boolean closed;
 
   FailoverPipeline(CommandObjects commands, BatchExecutor batches, int maxBuffered) {
@@ -89,6 +95,7 @@ public final class FailoverPipeline extends AbstractPipeline {
     }
     QueuedCommand<T> queued = batches.queue(command);
     wrote |= !queued.reads();
+    buffersWrites |= !queued.reads();
     sinceSync.add(queued);
     bytes += size(command.getArguments());
     if (sinceSync.size() - done >= maxBuffered || bytes >= MOST_BYTES) {
@@ -108,6 +115,7 @@ public final class FailoverPipeline extends AbstractPipeline {
     try {
       send();
     } finally {
+      sentWritesSinceSync = false;
       sinceSync.clear();
       done = 0;
     }
@@ -149,9 +157,12 @@ public final class FailoverPipeline extends AbstractPipeline {
     if (batch.isEmpty()) {
       return;
     }
+    boolean continues = sentWritesSinceSync;
+    sentWritesSinceSync |= buffersWrites;
+    buffersWrites = false;
     try {
       if (sentWrites) {
-        batches.runAfterWrites(batch);
+        batches.runAfterWrites(batch, continues);
       } else {
         sentWrites = wrote;
         batches.run(batch, wrote ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE);

@@ -100,8 +100,8 @@ class DependencyOrderTest {
       delimiter = '|',
       textBlock =
           """
-          client.execution | batch adapter call consistency durability stats route failure
-          client.pool      | history connection dial socket multiplex queue
+          client.execution | batch adapter call marking consistency durability stats route failure
+          client.pool      | history stall connection dial socket multiplex marker queue
           monitor.core     | operator watch failover durability safety quorum state decision message settings
           """)
   void aSubpackageUsesOnlyThoseAfterIt(String parent, String order) {

@@ -28,10 +28,13 @@ import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.marking.MarkerCleanup;
+import io.github.jedisfailover.internal.client.execution.marking.MarkerKeys;
 import io.github.jedisfailover.internal.client.execution.route.Routes;
 import io.github.jedisfailover.internal.client.observe.Observation;
 import io.github.jedisfailover.internal.client.observe.Parts;
 import io.github.jedisfailover.internal.client.observe.jmx.JmxRegistration;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
@@ -78,6 +81,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final Routes routes;
   private final ClientCache cache; // null without client-side caching
   private final KeyTouches touches;
+  private final MarkerCleanup markerCleanup;
   private final TopologyHub hub;
   private final CallContext context;
   private final MasterConnectionProvider provider;
@@ -122,6 +126,7 @@ public final class ClientRuntime implements AutoCloseable {
             ? new ClientCache(settings::config, probes, clock, threads, metrics)
             : null;
     touches = new KeyTouches(config.touchKeys(), connections, clock, threads);
+    markerCleanup = new MarkerCleanup(routes, clock, threads);
     hub = new TopologyHub(this::changed);
     source = opened(choice);
     if (source instanceof BuiltInSource ours) {
@@ -149,6 +154,7 @@ public final class ClientRuntime implements AutoCloseable {
             touches,
             new DurabilityGuard(source, () -> settings.config().durability()),
             new ScriptMemory(clock),
+            new MarkerKeys(config, clock, markerCleanup),
             closed::get,
             ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);
@@ -263,6 +269,9 @@ public final class ClientRuntime implements AutoCloseable {
     warnIfUncached(config);
     events.start(threads);
     pools.start(threads);
+    if (config.retryWrites()) {
+      markerCleanup.start();
+    }
     sentinelPort =
         choice
             .ownMonitor()
@@ -312,6 +321,10 @@ public final class ClientRuntime implements AutoCloseable {
 
   private void route(TopologySnapshot snapshot) {
     routes.apply(snapshot);
+    if (config.retryWrites() && routes.master() != null) {
+      NodePool master = routes.master().pool();
+      master.stalls().onStall(() -> master.waiters().report(this::trouble));
+    }
     touches.follow(routes.master() == null ? null : routes.master().pool());
     if (cache != null) {
       cache.follow(routes.master() == null ? null : routes.master().pool());
@@ -396,6 +409,7 @@ public final class ClientRuntime implements AutoCloseable {
       quietly(registration);
     }
     quietly(hub); // first: whoever waits for a node is refused at once
+    quietly(markerCleanup);
     if (sentinelPort != null) {
       quietly(sentinelPort);
     }

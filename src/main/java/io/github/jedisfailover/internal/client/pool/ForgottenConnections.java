@@ -129,7 +129,7 @@ final class ForgottenConnections {
 
   private void discardAsOldAs(NodeConnection silent) {
     log.debug("discarding the connections to {}, because only a new one gets replies", node);
-    live.distrust(silent.era());
+    live.forgotten(silent);
     for (NodeConnection checked : checks.keySet()) {
       if (checked.era() != live.era()) {
         checks.computeIfPresent(

@@ -79,11 +79,16 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
 
   @Override
   public PooledObject<Connection> makeObject() {
+    return new DefaultPooledObject<>(connect(false));
+  }
+
+  Connection connect(boolean selectable) {
     boolean interrupted = InterruptFlag.putAside();
     try {
       JedisClientConfig config = settings.get();
-      return new DefaultPooledObject<>(
-          withNewTokens(opened(new NodeSocket(node, config, live), config)));
+      NodeSocket socket = new NodeSocket(node, config, live);
+      socket.selectable(selectable);
+      return withNewTokens(opened(socket, config));
     } finally {
       InterruptFlag.restore(interrupted);
     }

@@ -33,11 +33,15 @@ public final class NodeDialler {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection dial() {
+    return dial(false);
+  }
+
+  NodeConnection dial(boolean selectable) {
     owner.refuseIfRetired();
     open.incrementAndGet(); // before: one that is being connected counts too
     boolean connected = false;
     try {
-      NodeConnection made = (NodeConnection) factory.makeObject().getObject();
+      NodeConnection made = (NodeConnection) factory.connect(selectable);
       connected = true;
       return made;
     } catch (Exception e) {

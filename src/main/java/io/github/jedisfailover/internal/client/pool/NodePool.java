@@ -19,6 +19,7 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
+import io.github.jedisfailover.internal.client.pool.stall.StallWatch;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -71,6 +72,7 @@ public final class NodePool {
   private final PoolReplacement replacement;
   private final Retirement retirement;
   private final NodeWaiters waiters;
+  private final StallWatch stalls;
   private volatile boolean damaged;
   private volatile boolean reachable = true;
 
@@ -131,6 +133,7 @@ public final class NodePool {
     rawDialler = new NodeDialler(this, factory);
     this.clock = clock;
     longReads = new LongReads(live.evidence(), clock);
+    stalls = new StallWatch(live, this::checkIdleConnection);
     probe = new NodeProbe(this, live, timeouts, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
     slots =
@@ -470,6 +473,17 @@ public final class NodePool {
 
   public NodeWaiters waiters() {
     return waiters;
+  }
+
+  public StallWatch stalls() {
+    return stalls;
+  }
+
+  private void checkIdleConnection() {
+    NodeConnection idle = pool.getNumIdle() > 0 ? tryBorrow(Duration.ZERO) : null;
+    if (idle != null) {
+      idle.close();
+    }
   }
 
   private void redial() {

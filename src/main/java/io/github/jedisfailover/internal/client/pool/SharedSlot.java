@@ -113,7 +113,7 @@ final class SharedSlot {
     try {
       SharedConnection shared;
       try {
-        connection = dialler.dial();
+        connection = dialler.dial(carriesWrites());
         connection.socket().widen();
         shared = share(connection);
       } finally {
@@ -135,20 +135,26 @@ final class SharedSlot {
     }
   }
 
+  private boolean carriesWrites() {
+    return pool.role() == NodeRole.MASTER && use != SharedUse.COLLECTIONS;
+  }
+
   private boolean isUsable(NodeConnection connection) {
     return factory.isCurrent(connection) && !connection.hasNewToken();
   }
 
   /** Offers the connection to callers. */
   private SharedConnection share(NodeConnection connection) throws IOException {
-    boolean writes = pool.role() == NodeRole.MASTER && use != SharedUse.COLLECTIONS;
+
     SharedConnection shared =
         new SharedConnection(
             new SharedNodeSocket(connection, live),
-            new InFlightLimits(writes ? multiplexing.writeLimit(pool) : 0, pool.mostLent()),
+            new InFlightLimits(
+                carriesWrites() ? multiplexing.writeLimit(pool) : 0, pool.mostLent()),
             use.waitsForReplicas(),
             clock,
             this::sent);
+    pool.stalls().watch(connection, shared);
     current = shared;
     pool.waiters().connectionAvailable();
     if (pool.isRetired()) {

@@ -10,9 +10,11 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableExcha
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.SharedCommands;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
@@ -21,6 +23,13 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** One try of a batch on one node: how far it got. */
 final class BatchAttempt {
+  /**
+   * A refusal can end while a large batch is sent, so its marker's reply is read after this many
+   * bytes.
+   */
+  private static final long UNCHECKED_BYTES = 64 << 10;
+
+  private long uncheckedBytes; // How many more may be sent; not positive unless a marker is unread.
   private DurableExchange durable; // null if no reply need last
   private int sent;
   private int replies;
@@ -43,7 +52,8 @@ final class BatchAttempt {
       ScriptMemory scripts,
       CandidateRounds rounds,
       DurableWrite write,
-      Lender lender) {
+      Lender lender,
+      WriteProtection protection) {
     BatchAttempt attempt = new BatchAttempt();
     ReadGuard.Call guard = rounds.guard();
     try (NodeConnection connection = Attempt.borrow(lane, rounds, lender)) {
@@ -52,6 +62,11 @@ final class BatchAttempt {
         connection.writingSince(rounds.start());
       }
       try {
+        protection.prepare(lane.pool(), connection, rounds.start());
+        if (protection.markNext(connection)) {
+          attempt.uncheckedBytes = UNCHECKED_BYTES;
+          connection.limit(rounds.patienceMillis()); // Creating the key may have taken time.
+        }
         connection.beginBatch(commands.size(), rounds.intent() == CommandIntent.ANY_NODE);
         if (write != null) {
           write.requireSendable();
@@ -119,6 +134,12 @@ final class BatchAttempt {
         durable.send(command);
       }
       sent++;
+      if (uncheckedBytes > 0 && sent < commands.size()) {
+        uncheckedBytes -= SharedCommands.bytes(command);
+        if (uncheckedBytes <= 0) {
+          connection.awaitMarker();
+        }
+      }
     }
   }
 

@@ -19,6 +19,7 @@ import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -33,6 +34,7 @@ import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
+import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -58,6 +60,7 @@ final class BatchCall {
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
   private boolean wrote; // Whether a node has answered a write, which a later WAIT must cover.
+  private boolean continues; // Whether an earlier batch since the last sync() has written.
   private Lender connections = Lender.POOL;
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
@@ -88,7 +91,8 @@ final class BatchCall {
   }
 
   /** Lets a WAIT cover the pipeline's earlier batches, which may have used other connections. */
-  void followsWrites() {
+  void followsWrites(boolean sinceSync) {
+    continues = sinceSync;
     for (QueuedCommand<?> queued : commands) {
       CommandArguments command = queued.command().getArguments();
       if (AlwaysReplicatedWrites.contain(command)) {
@@ -103,6 +107,7 @@ final class BatchCall {
 
   /** A pipeline of Jedis' own has made the first attempt, and each command has its reply. */
   void attemptedAt(NodePool node) {
+    continues = true;
     ledger().attempted(commands.size(), replies(node, commands));
   }
 
@@ -152,6 +157,7 @@ final class BatchCall {
       if (trace != null) {
         trace.at(lane.pool());
       }
+      protect(pending);
       BatchAttempt attempt =
           BatchAttempt.run(
               lane,
@@ -159,7 +165,8 @@ final class BatchCall {
               context.scripts(),
               rounds,
               write,
-              recovery.forNextAttempt(connections));
+              recovery.forNextAttempt(connections),
+              recovery.protection());
       error = attempt.error();
       if (attempt.failure() instanceof VerdictRevokedException revoked) {
         last = revoked;
@@ -176,14 +183,14 @@ final class BatchCall {
       }
       noteServed(lane, pending.subList(0, attempt.replies()));
       doubt = attempt.doubt();
-      boolean cut = attempt.sent() > 0 && WriteRecovery.isInDoubt(write, attempt.failure());
+      boolean cut = attempt.sent() > 0 && recovery.isInDoubt(write, attempt.failure());
       if (cut) {
         last = attempt.failure() == null ? doubt.cause() : attempt.failure();
         recovery.count(rounds, lane, last);
         WriteOutcome fate = recovery.outcomeOf(write, rounds);
         if (fate == WriteOutcome.LOST) {
           ledger().lost(attempt.sent());
-          context.watch().metrics().retried("lost", CallWatch.PIPELINE);
+          context.watch().metrics().retried(recovery.takeRetryReason("lost"), CallWatch.PIPELINE);
           continue;
         }
         doubt = fate == WriteOutcome.KEPT ? write.unconfirmed() : doubt;
@@ -199,6 +206,18 @@ final class BatchCall {
       pending = pending();
     }
     settle(fatal);
+  }
+
+  /**
+   * Unless earlier writes were replicated, the next master may lack them, and a retry would hide
+   * that gap.
+   */
+  private void protect(List<QueuedCommand<?>> pending) {
+    if (intent == CommandIntent.MASTER_ONLY && WriteProtection.appliesTo(context)) {
+      WriteScope scope = WriteScope.of(pending, queued -> queued.command().getArguments());
+      boolean mayLeaveGap = (continues || wrote) && (write == null || !write.isReplicated());
+      recovery.protection().cover(mayLeaveGap ? scope.withoutRetry() : scope);
+    }
   }
 
   private void noteServed(Lane lane, List<QueuedCommand<?>> answered) {

@@ -90,9 +90,13 @@ public final class BatchExecutor {
     run(commands, wanted, call -> {});
   }
 
-  /** Runs a further batch of a pipeline that has written. */
-  public void runAfterWrites(List<QueuedCommand<?>> commands) {
-    run(commands, CommandIntent.MASTER_ONLY, BatchCall::followsWrites);
+  /**
+   * Runs a further batch of a pipeline that has written.
+   *
+   * @param sinceSync whether it has written since its last {@code sync()}
+   */
+  public void runAfterWrites(List<QueuedCommand<?>> commands, boolean sinceSync) {
+    run(commands, CommandIntent.MASTER_ONLY, call -> call.followsWrites(sinceSync));
   }
 
   /** Goes on with commands that have the replies of a demoted master. */

@@ -27,7 +27,7 @@ public record BatchReplay(BatchExecutor batches) implements PipelineReplay {
     }
     try {
       if (answered.isEmpty()) {
-        batches.runAfterWrites(again);
+        batches.runAfterWrites(again, true);
       } else {
         batches.resume(again, demoted);
       }

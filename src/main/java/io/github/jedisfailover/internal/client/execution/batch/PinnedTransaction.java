@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableWrite
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -18,6 +19,8 @@ import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -25,9 +28,11 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
+import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
@@ -58,9 +63,13 @@ final class PinnedTransaction extends AbstractTransaction {
 
   private final CallContext context;
   private final CommandClassifier classifier;
-  private final NodeConnection connection;
-  private final WriteRecovery recovery;
-  private final TransactionDeadline deadline;
+  private NodeConnection connection;
+  private WriteRecovery recovery;
+  private TransactionDeadline deadline;
+  private Function<PinnedTransaction, List<Object>>
+      resender; // Null unless the application drives it.
+  private WriteScope scope = WriteScope.HARMLESS; // Of the current EXEC.
+  private boolean watched; // Whether the current EXEC depends on WATCH.
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
   private DurableExchange durable; // null unless a durable EXEC is under way
@@ -85,6 +94,45 @@ final class PinnedTransaction extends AbstractTransaction {
     this.recovery = recovery;
     this.deadline = deadline;
     connection.checkedBy(null, false); // each exchange has a look-out of its own
+  }
+
+  /**
+   * Marks a transaction that the application drives. With {@code retryWrites}, the function runs
+   * its attempts.
+   */
+  void resentBy(Function<PinnedTransaction, List<Object>> attempts) {
+    resender = attempts;
+  }
+
+  /** Makes one attempt to execute the queued commands. */
+  List<Object> attempt(WriteRecovery ofCall, TransactionDeadline shared) {
+    WriteRecovery ownRecovery = recovery;
+    TransactionDeadline ownDeadline = deadline;
+    recovery = ofCall;
+    deadline = shared;
+    try {
+      return executed();
+    } finally {
+      recovery = ownRecovery;
+      deadline = ownDeadline;
+    }
+  }
+
+  /**
+   * Frees the place of a failed connection in its pool, which the next check or attempt may need.
+   */
+  void release() {
+    if (!closed) {
+      connection.cut();
+      close();
+    }
+  }
+
+  /** Continues on another connection after {@link #release}. */
+  void moveTo(NodeConnection next) {
+    connection = next;
+    closed = false;
+    next.checkedBy(null, false);
   }
 
   @Override
@@ -175,6 +223,9 @@ final class PinnedTransaction extends AbstractTransaction {
     String name = CommandNames.name(command.getArguments());
     DurableWrite write = guarded(name, DataWrites.contain(command.getArguments()));
     try {
+      if (!harmless && WriteProtection.appliesTo(context)) {
+        protect(WriteScope.of(command.getArguments()).withoutRetry());
+      }
       return write == null
           ? connection.executeCommand(command)
           : write.run(node(), connection, command);
@@ -201,6 +252,7 @@ final class PinnedTransaction extends AbstractTransaction {
       }
       throw notApplied(name + " was refused", e);
     } finally {
+      connection.endProtection();
       if (write != null && !command.getArguments().isBlocking()) {
         deadline.pause();
       }
@@ -236,10 +288,15 @@ final class PinnedTransaction extends AbstractTransaction {
       throw new IllegalStateException("EXEC without MULTI");
     }
     inMulti = false;
+    watched = watching;
+    scope = scopeOfQueued();
     watching = false; // EXEC and DISCARD end it too
     CallTrace trace = trace();
     try {
-      List<Object> answers = executed();
+      List<Object> answers =
+          resender != null && scope == WriteScope.RETRIED && !closed
+              ? resender.apply(this)
+              : executed();
       if (trace != null) {
         trace.ended(null);
       }
@@ -251,6 +308,29 @@ final class PinnedTransaction extends AbstractTransaction {
       throw e;
     } finally {
       forgetQueued(); // the next multi() begins anew
+    }
+  }
+
+  /**
+   * Only a function can repeat the reads after WATCH, and nothing can repeat a write before MULTI.
+   */
+  private WriteScope scopeOfQueued() {
+    if (!WriteProtection.appliesTo(context)) {
+      return WriteScope.HARMLESS;
+    }
+    WriteScope queued = WriteScope.of(commands, CommandObject::getArguments);
+    return wroteOutside || watched && resender != null ? queued.withoutRetry() : queued;
+  }
+
+  private void protect(WriteScope sent) {
+    recovery.protection().cover(sent);
+    recovery.protection().reset();
+    if (sent.outlastsStall()) {
+      try {
+        recovery.protection().prepare(node(), connection, deadline.resume().start());
+      } finally {
+        deadline.pause();
+      }
     }
   }
 
@@ -286,12 +366,7 @@ final class PinnedTransaction extends AbstractTransaction {
         guarded("MULTI", commands.stream().anyMatch(c -> DataWrites.contain(c.getArguments())));
     connection.writingSince(start);
     try {
-      durable = write == null ? null : write.begin(node(), connection);
-      List<JedisDataException> errors = queueAtNode();
-      refuseIfRefused(errors);
-      sentExec = true;
-      send(new CommandArguments(Command.EXEC)); // stays in the buffer until the reply is asked for
-      List<?> replies = executed(errors, write);
+      List<?> replies = exchange(write);
       refuseIfDemoted(replies);
       context.watch().wrote(node(), start);
       List<Object> answers = answers(replies);
@@ -311,7 +386,43 @@ final class PinnedTransaction extends AbstractTransaction {
       throw notApplied("the connection broke before EXEC was sent", e);
     } finally {
       connection.writingSince(0);
+      connection.endProtection();
       durable = null;
+    }
+  }
+
+  /**
+   * The marker is queued in the packet of EXEC, because other calls would overtake an earlier
+   * stamp.
+   */
+  private List<?> exchange(DurableWrite write) {
+    WriteProtection protection = recovery.protection();
+    protect(scope);
+    durable = write == null ? null : write.begin(node(), connection);
+    List<JedisDataException> errors = queueAtNode();
+    refuseIfRefused(errors);
+    if (errors.isEmpty()) {
+      protection.markNext(connection);
+    }
+    sentExec = true;
+    send(new CommandArguments(Command.EXEC)); // stays in the buffer until the reply is asked for
+    Marker marker = protection.marker();
+    try {
+      List<?> replies = executed(errors, write);
+      if (marker == null || replies == null) {
+        return replies;
+      }
+      marker.replied(replies.get(replies.size() - 1));
+      return replies.subList(0, replies.size() - 1);
+    } catch (JedisDataException e) {
+      if (marker == null || !marker.wasRefused()) {
+        throw e;
+      }
+      protection.omitNextMarker();
+      if (watched) {
+        throw notApplied("the node rejected the marker of retryWrites", e);
+      }
+      return exchange(write);
     }
   }
 
@@ -413,7 +524,14 @@ final class PinnedTransaction extends AbstractTransaction {
       throw e;
     } catch (JedisConnectionException e) {
       noticeTrouble();
-      if (write != null && recovery.outcomeOf(write, "EXEC") == WriteOutcome.LOST) {
+      if (scope == WriteScope.RETRIED && e instanceof UnreadRequestException) {
+        throw notApplied("its master exited before reading EXEC", e);
+      }
+      boolean inDoubt = write != null || recovery.protection().isActive();
+      if (inDoubt) {
+        release();
+      }
+      if (inDoubt && recovery.outcomeOf(write, "EXEC", deadline.leftNanos()) == WriteOutcome.LOST) {
         throw notApplied(LOST, e);
       }
       throw unknown("EXEC", e);

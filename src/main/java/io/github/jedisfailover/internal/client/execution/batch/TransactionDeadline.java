@@ -45,6 +45,11 @@ final class TransactionDeadline {
     return deadline;
   }
 
+  /** Returns the time that the current write has left. */
+  long leftNanos() {
+    return deadline.leftNanos();
+  }
+
   /** Counts the time since {@link #resume} as spent. */
   void pause() {
     pausedAt = context.clock().nanos();

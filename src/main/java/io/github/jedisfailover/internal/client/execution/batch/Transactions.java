@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.client.execution.call.RetryState;
 import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
 import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -91,10 +92,37 @@ public final class Transactions {
     NodeConnection connection = master.borrow(context.clock().nanos(), Lender.POOL);
     PinnedTransaction opened =
         new PinnedTransaction(context, classifier, commands, connection, recovery, deadline);
+    opened.resentBy(transaction -> resend(transaction, master));
     if (multi) {
       opened.multi();
     }
     return opened;
+  }
+
+  /**
+   * Executes a transaction without WATCH, and moves it to the next master while it is not applied.
+   */
+  private List<Object> resend(PinnedTransaction transaction, Master master) {
+    long start = context.clock().nanos();
+    WriteRecovery recovery = new WriteRecovery(context);
+    try (RetryState state = retryState(start)) {
+      while (true) {
+        TopologySnapshot.Version seen = context.routes().table().version();
+        try {
+          return transaction.attempt(recovery, TransactionDeadline.ofCall(context, start));
+        } catch (NotAppliedException e) {
+          if (!transaction.hasThrown(e)) {
+            throw e;
+          }
+          transaction.release();
+          pauseOrGiveUp(seen, state, recovery, e);
+        }
+        // With Lender.POOL, a session would start another deadline.
+        transaction.moveTo(master.borrow(start, recovery.forNextAttempt(NodePool::borrow)));
+      }
+    } catch (NotAppliedException | MasterUnavailableException | VerdictRevokedException e) {
+      throw withEarlierAttempts(e, recovery);
+    }
   }
 
   /** Opens a {@link DeferredTransaction} for a caller that builds its own commands. */
@@ -127,8 +155,10 @@ public final class Transactions {
           transaction =
               on(master.borrow(start, recovery.forNextAttempt(lender)), null, recovery, start);
           return commit(transaction, queued, receiver);
+        } catch (VerdictRevokedException e) {
+          throw e; // Not even an interrupted commit may be sent again.
         } catch (JedisException e) {
-          prepareRetry(seen, state, transaction, e);
+          prepareRetry(seen, state, recovery, transaction, e);
         }
       }
     } catch (NotAppliedException | MasterUnavailableException | VerdictRevokedException e) {
@@ -159,6 +189,7 @@ public final class Transactions {
   private void prepareRetry(
       TopologySnapshot.Version seen,
       RetryState state,
+      WriteRecovery recovery,
       PinnedTransaction transaction,
       JedisException failure) {
     if ((transaction == null || !transaction.hasSentExec()) && isOnlyInterrupted(state)) {
@@ -172,7 +203,7 @@ public final class Transactions {
       throw failure;
     }
     try {
-      pauseOrGiveUp(seen, state, refusal);
+      pauseOrGiveUp(seen, state, recovery, refusal);
     } catch (JedisException e) {
       if (!isOnlyInterrupted(state)) {
         throw e;
@@ -257,7 +288,7 @@ public final class Transactions {
           throw failure;
         }
       }
-      pauseOrGiveUp(seen, state, failure);
+      pauseOrGiveUp(seen, state, recovery, failure);
     }
   }
 
@@ -270,14 +301,20 @@ public final class Transactions {
   }
 
   private void pauseOrGiveUp(
-      TopologySnapshot.Version seen, RetryState state, NotAppliedException failure) {
+      TopologySnapshot.Version seen,
+      RetryState state,
+      WriteRecovery recovery,
+      NotAppliedException failure) {
     state.failed(failure);
     if (state.isOver()) {
       String text = "Transaction not applied within " + state.spent() + ": " + failure.getMessage();
       NotAppliedException last = new NotAppliedException(text, failure);
       throw context.watch().refused(CallWatch.TRANSACTION, last);
     }
-    context.watch().metrics().retried(CallWatch.TRANSACTION, CallWatch.TRANSACTION);
+    context
+        .watch()
+        .metrics()
+        .retried(recovery.takeRetryReason(CallWatch.TRANSACTION), CallWatch.TRANSACTION);
     state.awaitNext(seen, state.backoffNanos());
     state.close(); // The search for a connection counts its own wait.
   }

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
@@ -42,6 +43,7 @@ public final class Attempt {
    * @param cost {@code null} if the call is for the master
    * @param mayLeave whether this is a read at a replica that another node could serve
    * @param proof that a replica has what the read must see; {@code null} if it needs none
+   * @param protection {@code null} unless {@code retryWrites} applies
    * @throws TooStaleException if the connection leads to another process than the one that is known
    */
   static <T> T first(
@@ -51,7 +53,8 @@ public final class Attempt {
       long start,
       ReadCost cost,
       boolean mayLeave,
-      Proofs.Standing proof) {
+      Proofs.Standing proof,
+      WriteProtection protection) {
     FailoverConfig config = context.config();
     int patience = mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
     NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience);
@@ -62,6 +65,9 @@ public final class Attempt {
     }
     if (cost == null) {
       noteWrite(connection, command, start);
+    }
+    if (protection != null) {
+      protect(lane, connection, protection, start);
     }
     if (!command.getArguments().isBlocking()) {
       connection.limit(Deadline.replyMillis(config, false, context.clock().nanos() - start));
@@ -81,6 +87,17 @@ public final class Attempt {
     return reply;
   }
 
+  private static void protect(
+      Lane lane, NodeConnection connection, WriteProtection protection, long start) {
+    try {
+      protection.prepare(lane.pool(), connection, start);
+      protection.markNext(connection);
+    } catch (RuntimeException | Error e) {
+      connection.close();
+      throw e;
+    }
+  }
+
   /** One that is to wait at the server waits for other things than the master. */
   private static void noteWrite(NodeConnection connection, CommandObject<?> command, long start) {
     if (!command.getArguments().isBlocking()) {
@@ -98,10 +115,16 @@ public final class Attempt {
       CommandObject<T> command,
       CandidateRounds rounds,
       DurableWrite write,
-      Lender lender) {
+      Lender lender,
+      WriteProtection protection) {
     NodeConnection connection = borrow(lane, rounds, lender);
     if (rounds.intent() == CommandIntent.MASTER_ONLY) {
       noteWrite(connection, command, rounds.start());
+      try {
+        protect(lane, connection, protection, rounds.start());
+      } catch (JedisConnectionException e) {
+        throw rounds.explained(e);
+      }
     }
     if (!command.getArguments().isBlocking()) {
       limit(lane, connection, rounds);

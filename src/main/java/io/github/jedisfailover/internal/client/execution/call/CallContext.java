@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.client.execution.consistency.CausalReads
 import io.github.jedisfailover.internal.client.execution.durability.CallScope;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
 import io.github.jedisfailover.internal.client.execution.durability.WaitPreparation;
+import io.github.jedisfailover.internal.client.execution.marking.MarkerKeys;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
@@ -36,6 +37,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * @param touches is notified of the reads that the master has not served
  * @param writes has callers told of a write what will last
  * @param scripts has the texts of the scripts that the client has sent
+ * @param markers supplies the marker key for {@code retryWrites}
  * @param closed whether the client was closed
  * @param terms of a view, or the client's own
  */
@@ -51,6 +53,7 @@ public record CallContext(
     KeyTouches touches,
     DurabilityGuard writes,
     ScriptMemory scripts,
+    MarkerKeys markers,
     BooleanSupplier closed,
     ViewOptions terms)
     implements CallScope {
@@ -90,7 +93,7 @@ public record CallContext(
   public CallContext with(RouteSource others) {
     return new CallContext(
         settings, retries, others, topology, trouble, clock, watch, following, touches, writes,
-        scripts, closed, terms);
+        scripts, markers, closed, terms);
   }
 
   /** The same for the calls of a view. */
@@ -107,6 +110,7 @@ public record CallContext(
         touches,
         own.durability() == null ? writes : writes.keeping(own.durability()),
         scripts,
+        markers,
         closed,
         own);
   }

@@ -69,7 +69,8 @@ final class RepeatedCall<T> {
       CandidateRounds rounds,
       long start,
       CallTrace trace,
-      DurableWrite write) {
+      DurableWrite write,
+      WriteRecovery recovery) {
     this.context = context;
     this.session = session;
     this.command = command;
@@ -81,7 +82,8 @@ final class RepeatedCall<T> {
         CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES)
             ? context.lenderForWait(command.getArguments(), rounds.deadline())
             : Lender.POOL;
-    this.recovery = new WriteRecovery(context);
+    this.recovery = recovery;
+    this.maybeApplied = recovery.hasRetriedLostWrite();
     this.blocked = Blocked.of(command, start);
   }
 
@@ -133,7 +135,8 @@ final class RepeatedCall<T> {
         last = e;
         rounds.skip(lane);
       } catch (VerdictRevokedException e) {
-        last = e;
+        last = last instanceof WaitReplyLostException ? last : e; // It carries the master's reply.
+
         requireRepeatable(lane);
       } catch (RuntimeException e) {
         if (failedAt(lane, e)) {
@@ -154,8 +157,9 @@ final class RepeatedCall<T> {
             : SharedAttempt.of(
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     return shared == null
-        ? Attempt.run(lane, rest(), rounds, write, lender)
+        ? Attempt.run(lane, rest(), rounds, write, lender, recovery.protection())
         : shared
+            .protectedBy(recovery.protection())
             .waitingFor(rounds.replicaReplyMillis(lane), rounds.isLongRead(lane))
             .run(rounds.guard(), write);
   }
@@ -199,7 +203,7 @@ final class RepeatedCall<T> {
     }
     recovery.count(rounds, lane, failure);
     WriteOutcome outcome =
-        WriteRecovery.isInDoubt(write, failure)
+        recovery.isInDoubt(write, failure)
             ? recovery.outcomeOf(write, rounds)
             : WriteOutcome.UNKNOWN;
     if (outcome == WriteOutcome.KEPT) {
@@ -214,7 +218,9 @@ final class RepeatedCall<T> {
     if (rounds.isExhausted()) {
       throw givenUp();
     }
-    rounds.countRetry(lost ? "lost" : kind.retryReason(anyNode, maybeApplied), category());
+    rounds.countRetry(
+        lost ? recovery.takeRetryReason("lost") : kind.retryReason(anyNode, maybeApplied),
+        category());
     return false;
   }
 

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurabilityGu
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.lag.Proofs;
@@ -124,12 +125,17 @@ public final class RoutingExecutor implements CommandExecutor {
     if (cached != null) {
       return cached.resultOf(command);
     }
+    // The check of an earlier attempt also applies to the retry after NOSCRIPT.
+    WriteRecovery recovery =
+        intent == CommandIntent.MASTER_ONLY
+            ? WriteRecovery.protecting(context, command.getArguments())
+            : null;
     try {
       while (true) {
         try {
           return guard != null && intent == CommandIntent.ANY_NODE
               ? read(command, start, trace)
-              : run(command, intent, start, trace);
+              : run(command, intent, start, trace, recovery);
         } catch (JedisNoScriptException e) {
           command = context.scripts().healed(command, e); // the node ran nothing
           if (command == null) {
@@ -146,10 +152,18 @@ public final class RoutingExecutor implements CommandExecutor {
     }
   }
 
-  private <T> T run(CommandObject<T> command, CommandIntent intent, long start, CallTrace trace) {
+  private <T> T run(
+      CommandObject<T> command,
+      CommandIntent intent,
+      long start,
+      CallTrace trace,
+      WriteRecovery recovery) {
     if (intent == CommandIntent.MASTER_ONLY
-        && (writes.isAsked() || CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES))) {
-      return repeated(command, intent, 0, context.routes().table(), start, null, trace).run();
+        && (writes.isAsked()
+            || recovery != null && recovery.hasRetriedLostWrite()
+            || CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES))) {
+      return repeated(command, intent, 0, context.routes().table(), start, null, trace, recovery)
+          .run();
     }
     RouteTable<Lane> table = context.routes().table();
     int turn = intent == CommandIntent.ANY_NODE ? turn(table, command) : 0;
@@ -159,13 +173,21 @@ public final class RoutingExecutor implements CommandExecutor {
         || needsRounds(table, lane, cost, start)
         || needsRoleCheck(command, intent)
         || !lane.admits()) {
-      return repeated(command, intent, turn, table, start, null, trace).run();
+      return repeated(command, intent, turn, table, start, null, trace, recovery).run();
     }
     if (trace != null) {
       trace.at(lane.pool());
     }
     try {
-      T reply = first(table, lane, command, start, cost, null);
+      T reply =
+          first(
+              table,
+              lane,
+              command,
+              start,
+              cost,
+              null,
+              recovery == null ? null : recovery.protection());
       if (intent != CommandIntent.MASTER_ONLY) {
         return reply;
       }
@@ -173,7 +195,7 @@ public final class RoutingExecutor implements CommandExecutor {
       context.watch().wrote(lane.pool(), blocks ? context.clock().nanos() : start);
       return reply;
     } catch (RuntimeException e) {
-      RepeatedCall<T> call = repeated(command, intent, turn, table, start, null, trace);
+      RepeatedCall<T> call = repeated(command, intent, turn, table, start, null, trace, recovery);
       call.failedAt(lane, e);
       return call.run();
     }
@@ -196,7 +218,7 @@ public final class RoutingExecutor implements CommandExecutor {
       trace.at(lane.pool());
     }
     try {
-      return first(table, lane, command, start, cost, proof);
+      return first(table, lane, command, start, cost, proof, null);
     } catch (TooStaleException e) {
       return guarded(command, turn, table, start, trace).run();
     } catch (RuntimeException e) {
@@ -244,23 +266,24 @@ public final class RoutingExecutor implements CommandExecutor {
       CommandObject<T> command,
       long start,
       ReadCost cost,
-      Proofs.Standing proof) {
+      Proofs.Standing proof,
+      WriteProtection protection) {
     CommandIntent intent = cost == null ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
     boolean mayLeave = lane.isReplica() && table.candidates(intent) > 1;
     SharedAttempt<T> shared =
         SharedAttempt.of(context, session, lane, command, intent, start, null);
     if (shared == null) {
-      return Attempt.first(context, lane, command, start, cost, mayLeave, proof);
+      return Attempt.first(context, lane, command, start, cost, mayLeave, proof, protection);
     }
     boolean longRead = mayLeave && ReadTable.of(cost).mayOccupyNode();
     int patience = mayLeave && !longRead ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
-    return shared.waitingFor(patience, longRead).run(proof);
+    return shared.protectedBy(protection).waitingFor(patience, longRead).run(proof);
   }
 
   private <T> RepeatedCall<T> guarded(
       CommandObject<T> command, int turn, RouteTable<Lane> table, long start, CallTrace trace) {
     ReadGuard.Call call = guard.call(command.getArguments(), start);
-    return repeated(command, CommandIntent.ANY_NODE, turn, table, start, call, trace);
+    return repeated(command, CommandIntent.ANY_NODE, turn, table, start, call, trace, null);
   }
 
   private <T> RepeatedCall<T> repeated(
@@ -270,7 +293,8 @@ public final class RoutingExecutor implements CommandExecutor {
       RouteTable<Lane> table,
       long start,
       ReadGuard.Call read,
-      CallTrace trace) {
+      CallTrace trace,
+      WriteRecovery recovery) {
     CandidateRounds rounds =
         new CandidateRounds(
             context,
@@ -293,7 +317,15 @@ public final class RoutingExecutor implements CommandExecutor {
       write = writes.write(context, rounds.deadline());
       rounds.ofDurableWrite();
     }
-    return new RepeatedCall<>(context, session, command, rounds, start, trace, write);
+    return new RepeatedCall<>(
+        context,
+        session,
+        command,
+        rounds,
+        start,
+        trace,
+        write,
+        recovery == null ? new WriteRecovery(context) : recovery);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.client.execution.failure.CallDeadlineExc
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
@@ -243,6 +244,16 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
+   * Applies {@code retryWrites}, unless the argument is null. If it throws, the command is unsent.
+   */
+  SharedAttempt<T> protectedBy(@Nullable WriteProtection protection) {
+    if (protection != null) {
+      protection.prepare(lane.pool(), shared, call, start);
+    }
+    return this;
+  }
+
+  /**
    * Prepares a read at a replica that another node could serve.
    *
    * @param millis the limit for the wait; 0 for none
@@ -307,6 +318,9 @@ final class SharedAttempt<T> implements Exchange<T> {
       lane.pool().evidence().sawError(error);
       error.fillInStackTrace(); // It would show the stack of the thread that read it.
       throw error;
+    }
+    if (replicated != null) {
+      replicated.replied(call.reply());
     }
     lane.pool().evidence().served();
     lane.pool().evidence().succeeded(arguments());

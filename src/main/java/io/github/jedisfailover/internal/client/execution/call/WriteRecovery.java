@@ -8,17 +8,23 @@ import io.github.jedisfailover.internal.client.execution.durability.SentWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
+import io.github.jedisfailover.internal.client.execution.marking.MarkerQuery;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -26,16 +32,44 @@ import redis.clients.jedis.exceptions.JedisException;
 /**
  * Counts the failed attempts of one call, and decides whether a write without an acknowledgement
  * was kept or lost. It compares the offsets around the write with the replication state of the next
- * master. Not thread-safe.
+ * master. With {@code retryWrites}, it also queries that master for the write's {@link Marker}. Not
+ * thread-safe.
  */
 @NullMarked
 public final class WriteRecovery {
+  /** A call without a reply may be what crashes the servers, so a marker permits only one retry. */
+  private static final int MOST_UNANSWERED = 2;
+
   private final CallContext context;
+  private final WriteProtection protection;
   private final LostAttempts lost = new LostAttempts();
+  private @Nullable Marker
+      absent; // It belongs to the attempt that a master has proven to be absent.
+  private int unanswered;
+  private boolean newlyAbsent;
   private boolean retrying;
 
   public WriteRecovery(CallContext context) {
     this.context = context;
+    protection = new WriteProtection(context, context.markers());
+  }
+
+  /**
+   * Returns the recovery for a single command, or null if {@code retryWrites} does not apply to it.
+   */
+  static @Nullable WriteRecovery protecting(CallContext context, CommandArguments command) {
+    WriteScope scope =
+        WriteProtection.appliesTo(context) ? WriteScope.of(command) : WriteScope.HARMLESS;
+    if (!scope.outlastsStall()) {
+      return null;
+    }
+    WriteRecovery recovery = new WriteRecovery(context);
+    recovery.protection.cover(scope);
+    return recovery;
+  }
+
+  public WriteProtection protection() {
+    return protection;
   }
 
   /**
@@ -44,12 +78,11 @@ public final class WriteRecovery {
    * @param write null unless the write must be durable
    * @param failure null if all commands have their replies
    */
-  public static boolean isInDoubt(
-      @Nullable DurableWrite write, @Nullable RuntimeException failure) {
-    return write != null
-        && (failure == null
-            ? write.isCut()
-            : FailureClassifier.classify(failure, null) == Failure.UNKNOWN);
+  public boolean isInDoubt(@Nullable DurableWrite write, @Nullable RuntimeException failure) {
+    return failure == null
+        ? write != null && write.isCut()
+        : FailureClassifier.classify(failure, null) == Failure.UNKNOWN
+            && (write != null || protection.isActive());
   }
 
   /** Counts a failed attempt for its node and for its call. */
@@ -62,10 +95,16 @@ public final class WriteRecovery {
    *
    * @param rounds the call's rounds, in which the failure has been counted
    */
-  public WriteOutcome outcomeOf(DurableWrite write, CandidateRounds rounds) {
-    SentWrite sent = write.sent();
+  public WriteOutcome outcomeOf(@Nullable DurableWrite write, CandidateRounds rounds) {
+    Marker sent = protection.marker();
+    protection.reset();
+    unanswered++;
+    Marker marker =
+        sent == null || sent.wasRefused() || unanswered >= MOST_UNANSWERED ? null : sent;
     try {
-      return sent.hasOffset() ? askMasters(rounds, write, sent) : WriteOutcome.UNKNOWN;
+      return marker != null || write != null && write.sent().hasOffset()
+          ? askMasters(rounds, write, marker)
+          : WriteOutcome.UNKNOWN;
     } catch (JedisException e) {
       return WriteOutcome.UNKNOWN; // The caller was interrupted. The flag stays set.
     }
@@ -73,6 +112,11 @@ public final class WriteRecovery {
 
   /** Looks up the outcome of a write on a borrowed connection, which has no rounds of its own. */
   public WriteOutcome outcomeOf(DurableWrite write, String callName) {
+    return outcomeOf(write, callName, write.leftNanos());
+  }
+
+  /** Looks up the outcome of a transaction within the given time. */
+  public WriteOutcome outcomeOf(@Nullable DurableWrite write, String callName, long leftNanos) {
     long timeout = context.config().callTimeout().toNanos();
     CandidateRounds rounds =
         new CandidateRounds(
@@ -81,7 +125,7 @@ public final class WriteRecovery {
             CommandIntent.MASTER_ONLY,
             0,
             context.routes().table(),
-            context.clock().nanos() + write.leftNanos() - timeout,
+            context.clock().nanos() + leftNanos - timeout,
             null,
             () -> callName);
     try {
@@ -108,7 +152,8 @@ public final class WriteRecovery {
    * once, and the caller must treat the outcome as unknown.
    */
   public Lender forNextAttempt(Lender source) {
-    if (lost.isEmpty()) {
+    protection.reset();
+    if (lost.isEmpty() && absent == null) {
       return source;
     }
     retrying = true;
@@ -118,8 +163,11 @@ public final class WriteRecovery {
   private void requireStillLost(NodePool pool, NodeConnection connection) {
     NodeAddress node = pool.address();
     Optional<Progress> master = MasterQuery.beforeRetry(node, connection);
-    if (master.isEmpty() || !lost.confirmAt(node, master.get())) {
+    if (master.isEmpty()
+        || !lost.confirmAt(node, master.get())
+        || absent != null && !MarkerQuery.isAbsent(absent, node, connection)) {
       lost.clear();
+      absent = null;
       throw new VerdictRevokedException(node);
     }
   }
@@ -132,23 +180,35 @@ public final class WriteRecovery {
     return retrying;
   }
 
-  private WriteOutcome askMasters(CandidateRounds rounds, DurableWrite write, SentWrite sent) {
+  /**
+   * Returns the reason of the next retry in the metrics, which is the given one unless a marker has
+   * permitted it.
+   */
+  public String takeRetryReason(String otherwise) {
+    String reason = newlyAbsent ? "absent" : otherwise;
+    newlyAbsent = false;
+    return reason;
+  }
+
+  private WriteOutcome askMasters(
+      CandidateRounds rounds, @Nullable DurableWrite write, @Nullable Marker marker) {
+    SentWrite sent = write == null ? null : write.sent();
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
       try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
         connection.limit(rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
-        Optional<Progress> next = ReplicationInfo.ask(connection);
-        WriteOutcome outcome =
-            next.map(progress -> sent.outcomeAt(node, progress)).orElse(WriteOutcome.UNKNOWN);
+        Progress next = ReplicationInfo.ask(connection).orElse(null);
+        if (next == null) {
+          return WriteOutcome.UNKNOWN;
+        }
+        if (next.kind() != Progress.Kind.MASTER) {
+          throw new JedisConnectionException(node + " is no longer the master");
+        }
+        WriteOutcome outcome = sent == null ? WriteOutcome.UNKNOWN : byOffsets(sent, node, next);
         if (outcome == WriteOutcome.KEPT) {
-          write.awaitReplicasOf(lane.pool(), connection);
-        } else if (outcome == WriteOutcome.LOST) {
-          lost.add(sent, next.orElseThrow());
+          Objects.requireNonNull(write).awaitReplicasOf(lane.pool(), connection);
         }
-        if (next.filter(progress -> progress.kind() != Progress.Kind.MASTER).isEmpty()) {
-          return outcome;
-        }
-        throw new JedisConnectionException(node + " is no longer the master");
+        return outcome == WriteOutcome.UNKNOWN ? byMarker(marker, node, connection) : outcome;
       } catch (JedisDataException e) {
         if (!FailureClassifier.isRefusal(e.getMessage())) {
           return WriteOutcome.UNKNOWN;
@@ -159,5 +219,23 @@ public final class WriteRecovery {
       }
     }
     return WriteOutcome.UNKNOWN;
+  }
+
+  private WriteOutcome byOffsets(SentWrite sent, NodeAddress node, Progress master) {
+    WriteOutcome outcome = sent.outcomeAt(node, master);
+    if (outcome == WriteOutcome.LOST) {
+      lost.add(sent, master);
+    }
+    return outcome;
+  }
+
+  private WriteOutcome byMarker(@Nullable Marker marker, NodeAddress node, NodeConnection master) {
+    if (marker == null || !MarkerQuery.isAbsent(marker, node, master)) {
+      return WriteOutcome.UNKNOWN;
+    }
+    absent = marker;
+    newlyAbsent = true;
+    retrying = true;
+    return WriteOutcome.LOST;
   }
 }

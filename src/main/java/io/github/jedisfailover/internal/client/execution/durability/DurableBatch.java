@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 
 /**
  * Sends the replicated writes of many callers on a shared connection, followed by a single {@code
@@ -39,11 +40,18 @@ public final class DurableBatch implements Batch {
     all.at(master);
     all.notePosition(connection);
     for (SharedCall call : calls) {
+      CommandArguments marker = call.before();
+      if (marker != null) {
+        connection.ask(marker);
+      }
       all.register(call.command());
       connection.ask(call.command());
     }
     all.sendChecks(connection);
     for (SharedCall call : calls) {
+      if (call.before() != null) {
+        call.repliedBefore(connection.questions().replyWithin(0));
+      }
       Object reply = connection.questions().replyWithin(0);
       call.replied(reply);
       all.replied(reply);

@@ -367,7 +367,8 @@ public final class DurableWrite implements WriteCheck {
     if (batchFailure != null || acknowledgement == null) {
       return UnconfirmedWrite.unacknowledged(batchFailure);
     }
-    UnconfirmedWrite byReplicas = acknowledgement.unconfirmed();
+    boolean needless = writes.areEmptyPops() && acknowledgement.failure() == null;
+    UnconfirmedWrite byReplicas = needless ? null : acknowledgement.unconfirmed();
     return byReplicas != null || acknowledgement.provesOnlyMaster() ? byReplicas : checkLease();
   }
 

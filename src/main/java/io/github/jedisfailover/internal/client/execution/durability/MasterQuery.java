@@ -10,6 +10,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -24,10 +25,24 @@ public final class MasterQuery {
    * @throws LeaseFailedException if the node does not reply as a master
    */
   public static Optional<Progress> beforeRetry(NodeAddress node, NodeConnection connection) {
+    Optional<Progress> state =
+        ReplicationInfo.read(reply(node, connection, ReplicationInfo.QUESTION));
+    if (state.isPresent() && state.get().kind() != Progress.Kind.MASTER) {
+      throw notSent(node + " is no longer the master", null);
+    }
+    return state;
+  }
+
+  /**
+   * Returns the reply to a check, which is an exception for a permanent error.
+   *
+   * @throws LeaseFailedException if the node cannot reply now
+   */
+  public static Object reply(NodeAddress node, NodeConnection connection, CommandArguments query) {
     Object reply;
     try {
       ConnectLimit.applyTo(connection.socket());
-      connection.ask(ReplicationInfo.QUESTION);
+      connection.ask(query);
       reply = connection.questions().replyWithin(0);
     } catch (JedisConnectionException e) {
       throw notSent(node + " did not reply to the check before a retry", e);
@@ -37,11 +52,7 @@ public final class MasterQuery {
     if (reply instanceof JedisDataException error && ReplyEffect.isRefusal(error.getMessage())) {
       throw notSent(node + " refused the check before a retry", error);
     }
-    Optional<Progress> state = ReplicationInfo.read(reply);
-    if (state.isPresent() && state.get().kind() != Progress.Kind.MASTER) {
-      throw notSent(node + " is no longer the master", null);
-    }
-    return state;
+    return reply;
   }
 
   private static LeaseFailedException notSent(String text, @Nullable RuntimeException cause) {

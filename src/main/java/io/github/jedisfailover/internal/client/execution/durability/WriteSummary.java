@@ -26,9 +26,11 @@ final class WriteSummary {
   private boolean traced = true;
   private boolean mayBlock;
   private boolean traceMissing;
+  private final EmptyPops pops;
 
   WriteSummary(CallScope context) {
     this.context = context;
+    pops = new EmptyPops(context.config().retryWrites());
   }
 
   /**
@@ -37,6 +39,7 @@ final class WriteSummary {
    * @return whether it is a write
    */
   boolean add(CommandArguments command) {
+    pops.sent(command);
     if (!DataWrites.contain(command)) {
       traced &= command.getCommand() != Command.EXEC; // Its reply hides the errors of its writes.
       return false;
@@ -56,6 +59,7 @@ final class WriteSummary {
 
   /** Takes each reply, including errors. */
   void replied(@Nullable Object reply) {
+    pops.replied(tookNothing(reply));
     if (reply instanceof JedisDataException error) {
       refused += isDemotion(error) ? 1 : 0;
       traceMissing |= writes > 1 || effectOf(error).mayHaveRun();
@@ -77,6 +81,11 @@ final class WriteSummary {
   /** Only the last write is kept, so it stands in for the command of each reply. */
   private ReplyEffect effectOf(@Nullable Object reply) {
     return last == null ? ReplyEffect.ANSWERED : context.effectOf(reply, last);
+  }
+
+  /** See {@link EmptyPops}. */
+  boolean areEmptyPops() {
+    return pops.areAllWrites();
   }
 
   /** Whether a command may have waited at the server. */

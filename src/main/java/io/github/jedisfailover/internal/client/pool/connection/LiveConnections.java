@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.client.pool.dial.DialGate;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.OptionalLong;
@@ -34,6 +35,7 @@ public final class LiveConnections {
   private final AtomicInteger fullTimeouts = new AtomicInteger();
   private final AtomicInteger most = new AtomicInteger();
   private volatile int era;
+  private volatile int forgottenEra = -1;
   private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
   private final DialGate dials;
   private volatile InetSocketAddress reached; // null before the first connection
@@ -83,6 +85,10 @@ public final class LiveConnections {
 
   WatchedSocket newSocket(Runnable onInput) {
     return new WatchedSocket(timeouts, onInput);
+  }
+
+  WatchedSocket newSelectableSocket(Runnable onInput, InetSocketAddress node) throws IOException {
+    return WatchedSocket.selectable(timeouts, onInput, node);
   }
 
   public NodeEvidence evidence() {
@@ -151,6 +157,16 @@ public final class LiveConnections {
     if (!checked.wasClosedByInterrupt()) {
       distrust(checked.era());
     }
+  }
+
+  /** Records that the network drops the packets of connections that are as old as this one. */
+  public void forgotten(NodeConnection silent) {
+    forgottenEra = Math.max(forgottenEra, silent.era());
+    distrust(silent.era());
+  }
+
+  public boolean isForgotten(NodeConnection connection) {
+    return connection.era() <= forgottenEra;
   }
 
   /** Discards the connections of this era without a check. */

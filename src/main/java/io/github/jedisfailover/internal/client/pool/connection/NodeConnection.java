@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.base.jedis.ReplayingConnection;
 import io.github.jedisfailover.internal.base.jedis.ReplyParser;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import java.net.SocketTimeoutException;
 import java.util.EnumSet;
 import java.util.List;
@@ -400,6 +401,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   Object received() {
     boolean interrupted = InterruptFlag.putAside();
     try {
+      readMarker();
       Object reply = super.readProtocolWithCheckingBroken();
       request.answered();
       return reply;
@@ -416,6 +418,44 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     } catch (RuntimeException | Error e) {
       setBroken(); // Jedis before 8 would take the rest of the reply for the next one.
       throw e;
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+  }
+
+  /** A marker does not count as a request, because it does not matter whether it has run. */
+  void sendMarker(Marker marker) {
+    try {
+      ask(marker.command());
+    } catch (RuntimeException | Error e) {
+      setBroken();
+      throw e;
+    }
+    request.answered();
+  }
+
+  private void readMarker() {
+    Marker marker = questions.takeUnreadMarker();
+    if (marker != null) {
+      try {
+        marker.replied(super.readProtocolWithCheckingBroken());
+      } catch (JedisDataException e) {
+        marker.replied(e);
+      }
+    }
+  }
+
+  /** Reads the reply to a marker while the borrower is still sending. */
+  public void awaitMarker() {
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      flush();
+      readMarker();
+    } catch (JedisConnectionException e) {
+      if (transcript != null) {
+        transcript.broken(socket.hasTimedOut());
+      }
+      throw recorded(e);
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -640,6 +680,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
    */
   public boolean isBack() {
     writingSince = 0;
+    endProtection();
     socket.limitWrites(0);
     if (transcript != null) {
       transcript.held(false);
@@ -649,6 +690,15 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
       usualTimeout = -1;
     }
     return lent.compareAndSet(true, false);
+  }
+
+  /** Removes the marker and the extended timeout of a write that has ended. */
+  public void endProtection() {
+    questions.markNext(null);
+    socket.watched().extendReadsWhile(null);
+    if (questions.takeUnreadMarker() != null) {
+      setBroken();
+    }
   }
 
   /** {@code null} if no pool ever lent it. */

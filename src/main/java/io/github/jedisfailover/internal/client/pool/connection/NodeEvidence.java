@@ -202,7 +202,8 @@ public final class NodeEvidence {
     }
   }
 
-  private void writeStalled() {
+  /** Records that a write has had no reply for a whole socket timeout. */
+  public void writeStalled() {
     long now = clock.nanos();
     writeStalledAt = now;
     if (writesStalledSince == 0) {

@@ -36,6 +36,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private final JedisClientConfig config;
   private final LiveConnections live;
   private boolean probes;
+  private boolean selectable;
   private boolean atKnownAddress;
   private long stepsEnd;
   private int stepMillis;
@@ -111,6 +112,23 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     if (made != null) {
       made.limitSteps(endNanos, eachMillis);
     }
+  }
+
+  /**
+   * Requests a {@link WatchedSocket#selectable} socket. It must be called before the socket exists.
+   */
+  public void selectable(boolean wanted) {
+    selectable = wanted;
+  }
+
+  /** Returns the socket below TLS. It must have connected. */
+  public WatchedSocket watched() {
+    return socket;
+  }
+
+  /** Returns whether reads have the configured timeout, and not that of a check or of WAIT. */
+  public boolean hasConfiguredTimeout() {
+    return socket.getSoTimeout() == config.getSocketTimeoutMillis();
   }
 
   /** Ends the handshake and its limits. */
@@ -249,7 +267,10 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   }
 
   private Socket newSocket(InetSocketAddress node) throws IOException {
-    WatchedSocket made = live.newSocket(this::received);
+    WatchedSocket made =
+        selectable
+            ? live.newSelectableSocket(this::received, node)
+            : live.newSocket(this::received);
     made.limitSteps(stepsEnd, stepMillis);
     if (probes) {
       made.useSystemTimeouts();

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -16,6 +18,8 @@ public final class PiggybackCommands {
   private @Nullable CommandArguments first;
   private @Nullable CommandArguments borrowerCommand; // Null once it is sent.
   private @Nullable CommandArguments last;
+  private @Nullable Supplier<Marker> nextMarker;
+  private @Nullable Marker unreadMarker;
   private int timeoutMillis;
   private @Nullable Object replyBefore;
   private @Nullable Object replyAfter;
@@ -61,7 +65,30 @@ public final class PiggybackCommands {
     return replyAfter;
   }
 
+  /**
+   * Sends a marker before the borrower's next command; null for none. No reply may then be
+   * outstanding.
+   */
+  public void markNext(@Nullable Supplier<Marker> marker) {
+    nextMarker = marker;
+  }
+
+  /** Returns the marker whose reply comes next, if any. The caller must read that reply. */
+  @Nullable Marker takeUnreadMarker() {
+    Marker marker = unreadMarker;
+    if (marker != null) {
+      unreadMarker = null;
+    }
+    return marker;
+  }
+
   void beforeSending(CommandArguments command) {
+    if (nextMarker != null) {
+      Marker marker = nextMarker.get();
+      nextMarker = null;
+      connection.sendMarker(marker);
+      unreadMarker = marker;
+    }
     if (first != null && command == borrowerCommand) {
       connection.ask(first);
     }

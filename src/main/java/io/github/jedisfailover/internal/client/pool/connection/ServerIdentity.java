@@ -27,8 +27,12 @@ public final class ServerIdentity {
   private @Nullable String replicationId; // Null until it has been queried.
   private @Nullable NodeInfo replication; // Null until it has been queried.
   private long uptimeSeconds;
+  private volatile @Nullable Instance instance;
   private boolean queriesRunId; // Only set during the handshake.
   private boolean queriesAddresses; // Only set during the handshake.
+
+  /** The run ID and the version that a server has reported. Each is empty if it has not. */
+  public record Instance(String runId, String version) {}
 
   ServerIdentity(NodeConnection connection, UnreadRequestDetector request) {
     this.connection = connection;
@@ -105,7 +109,19 @@ public final class ServerIdentity {
   private String noteProcess(String text) {
     NodeInfo server = NodeInfo.parse(text);
     uptimeSeconds = server.uptimeSeconds().orElse(0);
-    return server.runId();
+    return identify(server).runId();
+  }
+
+  /** Records a reply to {@code INFO server}. Any thread may call it. */
+  public Instance identify(NodeInfo server) {
+    Instance reported = new Instance(server.runId(), server.version());
+    instance = reported;
+    return reported;
+  }
+
+  /** Returns what {@link #identify} has recorded, or null. Any thread may call it. */
+  public @Nullable Instance instance() {
+    return instance;
   }
 
   /** Returns the age of the process at the time when its run ID was queried. */

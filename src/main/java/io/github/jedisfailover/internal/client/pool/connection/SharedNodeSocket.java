@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Presents a {@link NodeConnection} as the socket of a shared connection. */
 @NullMarked
@@ -25,6 +26,16 @@ public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
     return live.ends() != connection.endsKnown();
   }
 
+  /** With TLS, a closure arrives as input. */
+  @Override
+  public boolean wasClosedWhileIdle() {
+    boolean closed = connection.socket().watched().isReadable();
+    if (closed) {
+      live.doubt(); // The calls continue on pooled connections, which may be closed too.
+    }
+    return closed;
+  }
+
   @Override
   public boolean leftUnread(RuntimeException failure) {
     return connection.leftUnread(failure);
@@ -33,6 +44,10 @@ public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
   @Override
   public void failed(Throwable failure) {
     connection.socket().failed(failure);
+    boolean lost = failure instanceof IOException || failure instanceof JedisConnectionException;
+    if (lost && !connection.isBroken()) {
+      live.doubt();
+    }
   }
 
   @Override

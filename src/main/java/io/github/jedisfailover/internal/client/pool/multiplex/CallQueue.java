@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -9,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -52,6 +55,8 @@ final class CallQueue {
   private volatile boolean sealed;
   private volatile boolean doubted;
   private boolean writesFirst; // Only used by the thread that takes calls.
+
+  private @Nullable Marker batchMarker; // The same applies.
 
   CallQueue(InFlightLimits limits, MonotonicClock clock) {
     maxWrites = limits.writes();
@@ -98,6 +103,7 @@ final class CallQueue {
         }
         lastSent = call;
         try {
+          mark(call);
           sent.add(call);
         } catch (OutOfMemoryError e) {
           call.end(State.SENT, State.DIVERTED); // No byte of it was written.
@@ -112,6 +118,22 @@ final class CallQueue {
       }
     }
     return null;
+  }
+
+  /** Begins a batch, whose writes share one marker. */
+  void beginBatch() {
+    batchMarker = null;
+  }
+
+  private void mark(SharedCall call) {
+    MarkerKey key = call.markerKey;
+    if (key != null) {
+      if (batchMarker == null || batchMarker.key() != key) {
+        batchMarker = key.next();
+        call.before = batchMarker.command();
+      }
+      call.marker = batchMarker;
+    }
   }
 
   private @Nullable SharedCall next() {
@@ -219,6 +241,11 @@ final class CallQueue {
       removeWaiting(call);
       call.end(State.QUEUED, State.DIVERTED);
     }
+  }
+
+  /** Returns the calls in flight, in the order in which they were sent. */
+  Stream<SharedCall> inFlight() {
+    return sent.stream();
   }
 
   /** Releases the reads in flight, which can be retried elsewhere. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -70,6 +71,7 @@ final class Multiplexer implements Transport {
   private volatile @Nullable SharedCall timekeeper; // The held call whose caller has set a timer.
   private volatile long quickestNanos; // The fastest round trip; 0 before the first.
   private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
+  private @Nullable SharedCall readerCall; // Only the reader uses it.
   private volatile int lastBurstSize; // How many replies arrived together last.
   private volatile int readerMillis; // The reader's timeout; 0 if the socket's own applies.
 
@@ -169,11 +171,13 @@ final class Multiplexer implements Transport {
     long now = clock.nanos();
     queue.holdIfLate(now - quickestNanos);
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
+    boolean alone = queue.oldestSent() == null;
     if (socket.connection().isBroken()
-        || now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
+        || now - replies.heardAt() > trusted
+            && (socket.mayHaveEnded() || alone && socket.wasClosedWhileIdle())) {
       queue.doubt(); // Writes to a closed socket or an exited server would have unknown outcomes.
     }
-    boolean alone = queue.oldestSent() == null;
+    queue.beginBatch();
     SharedCall first = queue.take();
     if (first == null) {
       return;
@@ -186,14 +190,39 @@ final class Multiplexer implements Transport {
       encode(call.command);
       encode(call.after);
       size++;
-      bytes += call.bytes;
-      alone &= call.before == null && call.after == null;
+      bytes += call.bytes + addedBytes(call);
     }
     endOfSegment = alone && bytes <= SEGMENT_BYTES ? queue.lastSent() : null;
     first.batchSize = size;
     first.queuedNanos = Math.max(0, now - first.queuedAt);
     yields.served(size, now);
-    out.flush();
+    flush(first, bytes <= SEGMENT_BYTES);
+  }
+
+  /** The size of a check is not known, so it counts as a whole segment. */
+  private static int addedBytes(SharedCall call) {
+    if (call.before == null && call.after == null) {
+      return 0;
+    }
+    Marker marker = call.marker;
+    return marker == null ? SEGMENT_BYTES : marker.bytes();
+  }
+
+  /** The system accepts one segment whole or not at all, so its calls are unsent after an error. */
+  private void flush(SharedCall first, boolean oneSegment) throws IOException {
+    try {
+      out.flush();
+    } catch (IOException e) {
+      if (oneSegment && !(e instanceof SocketTimeoutException)) {
+        socket.failed(e);
+        queue.seal();
+        queue
+            .inFlight()
+            .dropWhile(call -> call != first)
+            .forEach(call -> call.end(State.SENT, State.DIVERTED));
+      }
+      throw e;
+    }
   }
 
   private void encode(@Nullable CommandArguments command) {
@@ -219,6 +248,7 @@ final class Multiplexer implements Transport {
   @Override
   public boolean needs(SharedCall call) {
     return call.mayRead
+        && !call.timedOut
         && call.state() == State.SENT
         && !reading.get()
         && queue.oldestSent() != null;
@@ -242,6 +272,7 @@ final class Multiplexer implements Transport {
       return false;
     }
     try {
+      readerCall = mine;
       limitReads(mine == null ? 0 : mine.timeoutMillis);
       boolean more = mine == null || mine.isOpen();
       while (more) {
@@ -250,13 +281,29 @@ final class Multiplexer implements Transport {
         writeHeld();
       }
     } catch (RuntimeException | Error e) {
-      fail(e);
+      if (!mayHandOverAfter(e)) {
+        fail(e);
+      }
     } finally {
+      readerCall = null;
       reading.set(false);
       resuming.wake();
     }
     findReader();
     return true;
+  }
+
+  @Override
+  public boolean hasReaderTimedOut() {
+    return readerCall != null && readerCall.timedOut;
+  }
+
+  /** Returns whether only the reader's own call has timed out, and another thread can continue. */
+  private boolean mayHandOverAfter(Throwable failure) {
+    return hasReaderTimedOut()
+        && failure.getCause() instanceof SocketTimeoutException
+        && !socket.connection().isBroken()
+        && reader.isBetweenReplies();
   }
 
   /** Lets the socket enforce the reader's timeout, because nothing else ends a blocked read. */

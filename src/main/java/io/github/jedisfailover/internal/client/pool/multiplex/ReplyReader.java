@@ -20,6 +20,8 @@ final class ReplyReader implements ReplyStream.Listener {
   private final ReplyStream in;
   private @Nullable SharedCall current;
   private long currentBegin;
+  private long replyBegin;
+  private boolean hasReplyBefore;
   private long largeBytes;
   private long largeSince;
 
@@ -34,26 +36,45 @@ final class ReplyReader implements ReplyStream.Listener {
     in = new ReplyStream(socket, clock, this);
   }
 
-  /** Reads the replies to a call and to the checks around it. */
+  /**
+   * Reads the replies to a call and to the checks around it. It continues where an earlier reader
+   * has left {@link #isBetweenReplies between replies}.
+   */
   void read(SharedCall call) {
-    current = call;
-    currentBegin = in.position();
+    if (call != current) {
+      current = call;
+      currentBegin = in.position();
+      hasReplyBefore = false;
+    }
     if (in.heardAt() - largeSince > SHORTLY_NANOS) {
       largeBytes = 0;
       largeSince = in.heardAt();
     }
-    if (call.before != null) {
-      call.replyBefore = in.next();
+    if (call.before != null && !hasReplyBefore) {
+      call.repliedBefore(next());
+      hasReplyBefore = true;
     }
-    call.replied(in.next());
+    if (!call.hasReply()) {
+      call.replied(next());
+    }
     if (call.after != null) {
-      call.replyAfter = in.next();
+      call.replyAfter = next();
     }
     long bytes = in.position() - currentBegin;
     if (bytes > call.largeBytes) {
       call.large = true;
       largeBytes += bytes;
     }
+  }
+
+  private @Nullable Object next() {
+    replyBegin = in.position();
+    return in.next();
+  }
+
+  /** Returns whether no byte of the awaited reply has been parsed. */
+  boolean isBetweenReplies() {
+    return in.position() == replyBegin;
   }
 
   @Override

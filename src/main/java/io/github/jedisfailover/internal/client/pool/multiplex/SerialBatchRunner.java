@@ -41,15 +41,21 @@ final class SerialBatchRunner implements Transport {
   @Override
   public void work() {
     while (queue.hasNext()) {
-      if (socket.mayHaveEnded()) {
+      if (socket.mayHaveEnded() || socket.wasClosedWhileIdle()) {
         queue.doubt();
       }
+      queue.beginBatch();
       List<SharedCall> calls = new ArrayList<>();
-      for (SharedCall call = queue.take(); call != null; call = queue.take()) {
+      SharedCall call = queue.take();
+      while (call != null && !call.prepares) {
         calls.add(call);
+        call = queue.take();
       }
       if (!calls.isEmpty()) {
         run(calls);
+      }
+      if (call != null) {
+        run(List.of(call));
       }
     }
   }

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,12 +53,19 @@ public final class SharedCall {
   int timeoutMillis;
   boolean mayRead;
   boolean costly;
+  boolean prepares; // Whether it is a call of the library, which waits for no replicas.
   int windowBytes; // What the call takes of the limit for bytes in flight.
   int largeBytes = Integer.MAX_VALUE;
   boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   boolean expires; // Whether no thread may send the call once it is overdue.
   @Nullable Batch batch;
+  @Nullable MarkerKey markerKey; // Null unless a marker must precede the call.
+  volatile @Nullable Marker marker; // The first call that has it sends it as its preceding check.
+  private boolean outlasts;
+  private long outlastsUntil;
+  volatile boolean
+      timedOut; // The socket timeout has expired, and the socket stays open for others.
   long queuedAt;
   @Nullable BooleanSupplier worthQueueing; // Null if the call waits until its deadline.
 
@@ -107,6 +116,50 @@ public final class SharedCall {
   public void withdrawIfLate() {
     mayBeSentLate = false;
     expires = true;
+  }
+
+  /** Lets the call wait for its reply beyond the socket timeout. */
+  public void outlastTimeoutUntil(long deadline) {
+    outlasts = true;
+    outlastsUntil = deadline;
+  }
+
+  boolean outlastsTimeoutAt(long now) {
+    return outlasts && now - outlastsUntil < 0;
+  }
+
+  /** Lets a marker on this key precede the call's batch; null for none. */
+  public void markWith(@Nullable MarkerKey key) {
+    markerKey = key;
+  }
+
+  /** Returns the marker of the batch in which the call was sent, or null. */
+  public @Nullable Marker marker() {
+    return marker;
+  }
+
+  /** Returns the check or marker that must be sent directly before the command, or null. */
+  public @Nullable CommandArguments before() {
+    return before;
+  }
+
+  /** Takes the reply to {@link #before()}. */
+  public void repliedBefore(@Nullable Object value) {
+    replyBefore = value;
+    Marker sent = marker;
+    if (sent != null) {
+      sent.replied(value);
+    }
+  }
+
+  /** Creates a call of the library's own that prepares this one, and has the same time limits. */
+  public SharedCall preparation(CommandArguments own, int ownBytes) {
+    SharedCall call = new SharedCall(own, ownBytes, true, start);
+    call.limit(sendBy, answerBy, mayBeHeld);
+    call.outlasts = outlasts;
+    call.outlastsUntil = outlastsUntil;
+    call.prepares = true;
+    return call;
   }
 
   /** Sets the size above which the reply {@link #wasLarge() is large}. */

@@ -159,7 +159,7 @@ public final class SharedConnection {
           call.postpone(now + left);
         }
       }
-      if (left > 0 && (seen != State.QUEUED || staysQueued(call, now))) {
+      if (left > 0 && !call.timedOut && (seen != State.QUEUED || staysQueued(call, now))) {
         transport.sleep(call, limit > NEAR_NANOS && patience > SILENCE_NEAR_NANOS ? 0 : left);
         transport.help(call);
       } else if (seen == State.QUEUED ? call.change(seen, State.WITHDRAWN) : call.leave()) {
@@ -202,6 +202,32 @@ public final class SharedConnection {
             call.wake();
           }
         });
+  }
+
+  /** Returns whether a write in flight waits beyond the socket timeout. */
+  public boolean awaitsWrite(long now) {
+    return queue.inFlight().anyMatch(call -> call.isOpen() && call.outlastsTimeoutAt(now));
+  }
+
+  /**
+   * Stops sending, and applies the socket timeout to all calls except {@link #awaitsWrite such
+   * writes}.
+   */
+  public void stalled(long now) {
+    seal();
+    queue
+        .inFlight()
+        .filter(call -> !call.outlastsTimeoutAt(now))
+        .forEach(
+            call -> {
+              call.timedOut = true;
+              call.wake();
+            });
+  }
+
+  /** Returns whether the reader must leave a stalled connection. Only the reader may call it. */
+  public boolean hasReaderTimedOut() {
+    return transport.hasReaderTimedOut();
   }
 
   /** Stops sending, and ends the connection once all replies have arrived. Does no I/O. */

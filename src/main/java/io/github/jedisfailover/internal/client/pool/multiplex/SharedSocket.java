@@ -21,6 +21,14 @@ public interface SharedSocket {
   /** Returns whether there are signs that the server has exited. This costs a system call. */
   boolean mayHaveEnded();
 
+  /**
+   * Returns whether the server has closed this socket. No reply may be outstanding. This costs a
+   * system call.
+   */
+  default boolean wasClosedWhileIdle() {
+    return false;
+  }
+
   /** Whether this failure proves that the server never read the last bytes that were sent. */
   boolean leftUnread(RuntimeException failure);
 

@@ -60,6 +60,13 @@ sealed interface Transport permits Multiplexer, SerialBatchRunner {
     return false;
   }
 
+  /**
+   * Returns whether the reader is a caller whose call has timed out. Only the reader may call it.
+   */
+  default boolean hasReaderTimedOut() {
+    return false;
+  }
+
   /** Returns when the last reply arrived. */
   long heardAt();
 

@@ -40,7 +40,7 @@ final class SocketDeadline {
    * Extends the deadline after a pause, or lets the operation expire.
    *
    * @param lateNanos how long after its planned time the checking thread woke
-   * @param answered whether the operation's reply has arrived
+   * @param answered whether the operation's reply has arrived, or is still awaited
    * @return 0 if the operation has now expired; otherwise the nanoseconds until the next check, or
    *     {@code Long.MAX_VALUE} if none is needed
    */

@@ -5,11 +5,15 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +48,64 @@ public final class WatchedSocket extends Socket {
   private volatile int stepMillis; // 0 without a limit.
   private volatile boolean reading;
   private volatile boolean uninterruptible;
+  private final @Nullable ChannelStreams streams; // Null for an ordinary socket.
+  private volatile @Nullable LongPredicate extension;
+  private volatile boolean
+      overdue; // A reader has left after the timeout, and no input has followed.
 
   public WatchedSocket(TimeoutWatch watch, Runnable onInput) {
     this.onInput = onInput;
     this.watch = watch;
     this.usesSocketTimeout = !watch.isStarted();
+    this.streams = null;
     watch.add(this);
+  }
+
+  private WatchedSocket(TimeoutWatch watch, Runnable onInput, ChannelStreams streams)
+      throws SocketException {
+    super(new ChannelSocketImpl(streams));
+    this.onInput = onInput;
+    this.watch = watch;
+    this.streams = streams;
+    watch.add(this);
+  }
+
+  /** Creates a socket with {@link ChannelStreams} if possible, and otherwise an ordinary one. */
+  public static WatchedSocket selectable(
+      TimeoutWatch watch, Runnable onInput, InetSocketAddress node) throws IOException {
+    return watch.isStarted() && ChannelSocketImpl.canReach(node)
+        ? new WatchedSocket(watch, onInput, new ChannelStreams())
+        : new WatchedSocket(watch, onInput);
+  }
+
+  public boolean isSelectable() {
+    return streams != null;
+  }
+
+  /** See {@link ChannelStreams#isReadable}. An ordinary socket returns false. */
+  public boolean isReadable() {
+    return streams != null && streams.isReadable();
+  }
+
+  /** See {@link ChannelStreams#releaseReaderIf}. The socket must be selectable. */
+  public void releaseReaderIf(BooleanSupplier condition) {
+    Objects.requireNonNull(streams).releaseReaderIf(condition);
+  }
+
+  /**
+   * Keeps the socket open after a read has timed out, for as long as a condition holds.
+   *
+   * @param condition is tested repeatedly with the time, and must not block; null for none
+   */
+  public void extendReadsWhile(@Nullable LongPredicate condition) {
+    if (extension != condition) {
+      extension = condition;
+    }
+  }
+
+  private boolean isExtended(long now) {
+    LongPredicate condition = extension;
+    return condition != null && condition.test(now);
   }
 
   /**
@@ -223,7 +279,8 @@ public final class WatchedSocket extends Socket {
   long closeIfDue(long now, long lateNanos) {
     long left =
         Math.min(
-            due.check(now, lateNanos, this::hasInput), writeDue.check(now, lateNanos, () -> false));
+            due.check(now, lateNanos, () -> hasInput() || isExtended(now)),
+            writeDue.check(now, lateNanos, () -> false));
     if (left > 0) {
       return left;
     }
@@ -253,7 +310,9 @@ public final class WatchedSocket extends Socket {
     watch.remove(this);
     RetainedInput input = retained;
     if (input == null) {
-      super.close();
+      try (streams) { // Socket does not close an implementation that it has not used yet.
+        super.close();
+      }
     } else {
       input.close();
     }
@@ -277,15 +336,19 @@ public final class WatchedSocket extends Socket {
       if (usesSocketTimeout) {
         return readWithSocketTimeout(into, offset, length);
       }
-      begin(due, millis);
+      begin(due, overdue ? 1 : millis);
       int count;
       reading = true;
       try {
         count = receive(into, offset, length);
       } catch (IOException e) {
+        overdue = e instanceof SocketTimeoutException;
         throw readTimedOut() ? new SocketTimeoutException("Read timed out") : e;
       } finally {
         reading = false;
+      }
+      if (overdue) {
+        overdue = false;
       }
       if (count > 0) {
         onInput.run();

@@ -1,0 +1,228 @@
+package io.github.jedisfailover.internal.client.execution.marking;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.ServerIdentity.Instance;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
+import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.SafeEncoder;
+
+/**
+ * Supplies the marker key of one client, and creates it directly before a write that needs it. No
+ * name is created twice, because that would lower its counter. Thread-safe.
+ */
+@NullMarked
+public final class MarkerKeys {
+  private static final Log log = Log.of(MarkerKeys.class);
+
+  static final CommandArguments IDENTITY = new CommandArguments(Command.INFO).add("server");
+
+  /** With a short {@code callTimeout}, occasional writes still share a key. */
+  private static final long SHORTEST_USE_NANOS = 5_000_000_000L;
+
+  private static final int NAME_DIGITS = 16;
+
+  private final FailoverConfig config;
+  private final MonotonicClock clock;
+  private final MarkerCleanup cleanup;
+  private final ReentrantLock creating = new ReentrantLock();
+  private final Set<ServerError> warned = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable MarkerKey current;
+  private volatile CreationPause pause = CreationPause.NONE;
+
+  public MarkerKeys(FailoverConfig config, MonotonicClock clock, MarkerCleanup cleanup) {
+    this.config = config;
+    this.clock = clock;
+    this.cleanup = cleanup;
+  }
+
+  /**
+   * Returns a key on the connection's server, or null if the write must run without a marker.
+   *
+   * @param deadline when the call ends
+   */
+  @Nullable MarkerKey keyFor(NodeConnection connection, OwnCommands server, long deadline) {
+    Instance known = connection.server().instance();
+    Instance instance = known == null ? identify(connection, server) : known;
+    if (instance == null) {
+      return null;
+    }
+    long now = clock.nanos();
+    MarkerKey key = reserved(instance, now, deadline);
+    if (!needsNewKey(key, instance, now) || !lock(key == null, deadline)) {
+      return key;
+    }
+    try {
+      long locked = clock.nanos();
+      if (needsNewKey(reserved(instance, locked, deadline), instance, locked)) {
+        create(instance.runId(), server, deadline);
+      }
+      return reserved(instance, clock.nanos(), deadline);
+    } finally {
+      creating.unlock();
+    }
+  }
+
+  private @Nullable MarkerKey reserved(Instance instance, long now, long deadline) {
+    MarkerKey key = current;
+    return key != null && key.reserve(instance.runId(), now, neededUntil(now, deadline))
+        ? key
+        : null;
+  }
+
+  private static long neededUntil(long now, long deadline) {
+    return now + Math.max(deadline - now, SHORTEST_USE_NANOS);
+  }
+
+  private boolean needsNewKey(@Nullable MarkerKey key, Instance instance, long now) {
+    return (key == null || key.isOld(now))
+        && !pause.holds(instance.runId(), now)
+        && !cleanup.isClosed()
+        && supportsMarkers(instance);
+  }
+
+  private boolean supportsMarkers(Instance instance) {
+    if (instance.runId().isEmpty()) {
+      if (warned.isEmpty()) {
+        warn(ServerError.OTHER, "the master reports no run ID");
+      }
+      return false;
+    }
+    if (instance.version().startsWith("6.")) {
+      warn(
+          ServerError.UNKNOWN_COMMAND,
+          "the master runs Redis 6, which lacks PEXPIRETIME. Upgrade to Redis 7.0 or later");
+      return false;
+    }
+    return true;
+  }
+
+  private @Nullable Instance identify(NodeConnection connection, OwnCommands server) {
+    Object reply = server.run(List.of(IDENTITY)).get(0);
+    if (reply instanceof JedisDataException error) {
+      if (ReplyEffect.isRefusal(error.getMessage())) {
+        return null;
+      }
+      warn(
+          ServerError.of(error),
+          "the master rejected INFO (" + error.getMessage() + "). Grant +info");
+    }
+    return connection.server().identify(infoIn(reply));
+  }
+
+  static NodeInfo infoIn(@Nullable Object reply) {
+    return reply instanceof byte[] text ? NodeInfo.parse(SafeEncoder.encode(text)) : NodeInfo.NONE;
+  }
+
+  /** A writer without a key waits for the one that creates it, because it would have no marker. */
+  private boolean lock(boolean waits, long deadline) {
+    if (creating.tryLock()) {
+      return true;
+    }
+    if (!waits) {
+      return false;
+    }
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      if (creating.tryLock(deadline - clock.nanos(), TimeUnit.NANOSECONDS)) {
+        return true;
+      }
+      throw new LeaseFailedException(
+          LeaseFailedException.Reason.LATE,
+          "the master did not reply before the write was sent",
+          null);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new JedisException("Interrupted while waiting for the master", e);
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+  }
+
+  private void create(String runId, OwnCommands server, long deadline) {
+    String name = config.retryWritesKeyPrefix() + Entropy.id().substring(0, NAME_DIGITS);
+    // The server may create the key although its reply is lost.
+    register(name, runId, 0, deadline);
+    List<?> replies =
+        server.run(
+            List.of(
+                new CommandArguments(Command.SET)
+                    .add(name)
+                    .add("")
+                    .add("PX")
+                    .add(MarkerKey.TTL_MILLIS),
+                // This command changes nothing, and tests the permission for markers.
+                new CommandArguments(Command.PEXPIREAT).add(name).add(1).add("GT"),
+                new CommandArguments(Command.PEXPIRETIME).add(name)));
+    if (replies.get(0) instanceof JedisDataException) {
+      cleanup.forget(name);
+    }
+    for (Object reply : replies) {
+      if (reply instanceof JedisDataException error) {
+        failed(runId, error);
+        return;
+      }
+    }
+    if (replies.get(2) instanceof Long base && base > 0) {
+      current = register(name, runId, base, deadline);
+    }
+    long now = clock.nanos();
+    pause = pause.afterCreation(runId, now);
+    if (pause.holds(runId, now)) {
+      warn(
+          ServerError.OOM, "the marker key keeps disappearing. Check whether the master evicts it");
+    }
+  }
+
+  private MarkerKey register(String name, String runId, long base, long deadline) {
+    long now = clock.nanos();
+    MarkerKey key = new MarkerKey(name, runId, base, now);
+    key.reserve(runId, now, neededUntil(now, deadline));
+    cleanup.add(key);
+    return key;
+  }
+
+  /** A refusal also applies to the write, whose next attempt creates the key. */
+  private void failed(String runId, JedisDataException error) {
+    if (ReplyEffect.isRefusal(error.getMessage())) {
+      return;
+    }
+    pause =
+        CreationPause.afterFailure(runId, !FailureClassifier.isOutOfSpace(error), clock.nanos());
+    String advice =
+        FailureClassifier.isDenial(error)
+            ? ". Grant +set +pexpireat +pexpiretime +del on ~"
+                + config.retryWritesKeyPrefix()
+                + "*, or set retryWritesKeyPrefix"
+            : "";
+    warn(
+        ServerError.of(error),
+        "the master rejected the marker key (" + error.getMessage() + ")" + advice);
+  }
+
+  private void warn(ServerError kind, String cause) {
+    if (!warned.contains(kind) && warned.add(kind)) {
+      log.warn(
+          "[{}] retryWrites cannot retry unanswered writes because {}", config.clientName(), cause);
+    }
+  }
+}

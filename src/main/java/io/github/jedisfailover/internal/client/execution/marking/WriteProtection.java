@@ -1,0 +1,139 @@
+package io.github.jedisfailover.internal.client.execution.marking;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.client.execution.durability.CallScope;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies {@code retryWrites} to the attempts of one call: it lets them outlast a stall, and has a
+ * marker precede them. Not thread-safe.
+ */
+@NullMarked
+public final class WriteProtection {
+  private final CallScope context;
+  private final MarkerKeys keys;
+  private WriteScope scope = WriteScope.HARMLESS;
+  private boolean marks = true;
+
+  // These fields belong to the current attempt.
+  private @Nullable MarkerKey key;
+  private @Nullable Marker marker;
+  private @Nullable SharedCall call;
+
+  public WriteProtection(CallScope context, MarkerKeys keys) {
+    this.context = context;
+    this.keys = keys;
+  }
+
+  /** Returns whether the setting applies. A call that fails fast waits for no reply or verdict. */
+  public static boolean appliesTo(CallScope context) {
+    return context.config().retryWrites() && !context.failsFast();
+  }
+
+  /** Sets what the following attempts send. Without it, they are not protected. */
+  public void cover(WriteScope commands) {
+    scope = commands;
+  }
+
+  public boolean isActive() {
+    return scope.outlastsStall();
+  }
+
+  /** Sends the next attempt on a pooled connection without a marker. */
+  public void omitNextMarker() {
+    marks = false;
+  }
+
+  /**
+   * Prepares an attempt on a pooled connection. If it throws, the write is unsent.
+   *
+   * @param start when the call began
+   */
+  public void prepare(NodePool pool, NodeConnection connection, long start) {
+    reset();
+    if (outlastsStall()) {
+      pool.stalls().watch(connection, Deadline.sendBy(context.config(), start));
+    }
+    if (needsMarker()) {
+      key =
+          keyFor(connection, OwnCommands.pooled(pool, connection, () -> replyMillis(start)), start);
+    }
+    marks = true;
+  }
+
+  /** Prepares an attempt on a shared connection, which sends the marker itself. */
+  public void prepare(NodePool pool, SharedConnection shared, SharedCall write, long start) {
+    reset();
+    if (outlastsStall()) {
+      write.outlastTimeoutUntil(Deadline.sendBy(context.config(), start));
+    }
+    if (needsMarker()) {
+      write.markWith(
+          keyFor(
+              (NodeConnection) shared.connection(),
+              OwnCommands.shared(pool, shared, write),
+              start));
+      call = write;
+    }
+  }
+
+  /**
+   * Lets a marker precede the next command of a prepared connection. Returns false if there is no
+   * key.
+   */
+  public boolean markNext(NodeConnection connection) {
+    MarkerKey prepared = key;
+    if (prepared != null) {
+      connection.questions().markNext(() -> stamp(prepared));
+    }
+    return prepared != null;
+  }
+
+  private Marker stamp(MarkerKey prepared) {
+    marker = prepared.next();
+    return marker;
+  }
+
+  /** Returns the marker that the current attempt has sent, or null. */
+  public @Nullable Marker marker() {
+    return call == null ? marker : call.marker();
+  }
+
+  /** Ends the current attempt. */
+  public void reset() {
+    key = null;
+    marker = null;
+    call = null;
+  }
+
+  private boolean needsMarker() {
+    return marks && scope == WriteScope.RETRIED;
+  }
+
+  private boolean outlastsStall() {
+    return scope.outlastsStall() && context.config().writesOutlastSocketTimeout();
+  }
+
+  private int replyMillis(long start) {
+    return Deadline.replyMillis(
+        context.config(), context.isLimited(), context.clock().nanos() - start);
+  }
+
+  /** A first attempt has its whole socket timeout, even if {@code callTimeout} is shorter. */
+  private @Nullable MarkerKey keyFor(NodeConnection connection, OwnCommands server, long start) {
+    FailoverConfig config = context.config();
+    long socketNanos =
+        context.isLimited() ? 0 : config.clientConfig().getSocketTimeoutMillis() * 1_000_000L;
+    return keys.keyFor(
+        connection, server, start + Math.max(config.callTimeout().toNanos(), socketNanos));
+  }
+}
