@@ -63,6 +63,7 @@ final class BatchAttempt {
       }
       try {
         protection.prepare(lane.pool(), connection, rounds.start());
+        protection.outlastStall(lane.pool(), connection, rounds.start());
         if (protection.markNext(connection)) {
           attempt.uncheckedBytes = UNCHECKED_BYTES;
           connection.limit(rounds.patienceMillis()); // Creating the key may have taken time.

@@ -216,7 +216,11 @@ final class BatchCall {
     if (intent == CommandIntent.MASTER_ONLY && WriteProtection.appliesTo(context)) {
       WriteScope scope = WriteScope.of(pending, queued -> queued.command().getArguments());
       boolean mayLeaveGap = (continues || wrote) && (write == null || !write.isReplicated());
-      recovery.protection().cover(mayLeaveGap ? scope.withoutRetry() : scope);
+      boolean repeatable =
+          pending.stream()
+              .map(this::effect)
+              .allMatch(e -> e == BatchLedger.Effect.NONE || e == BatchLedger.Effect.REPEATABLE);
+      recovery.protection().cover(mayLeaveGap ? scope.withoutRetry() : scope, repeatable);
     }
   }
 

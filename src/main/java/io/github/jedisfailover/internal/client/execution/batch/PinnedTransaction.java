@@ -300,8 +300,14 @@ final class PinnedTransaction extends AbstractTransaction {
       if (trace != null) {
         trace.ended(null);
       }
+      if (answers != null) {
+        noteCommit();
+      }
       return answers;
     } catch (RuntimeException e) {
+      if (e instanceof OutcomeUnknownException) {
+        noteCommit();
+      }
       if (trace != null) {
         trace.ended(e);
       }
@@ -309,6 +315,13 @@ final class PinnedTransaction extends AbstractTransaction {
     } finally {
       forgetQueued(); // the next multi() begins anew
     }
+  }
+
+  /** A function that has committed writes by itself must not run again. */
+  private void noteCommit() {
+    wroteOutside |=
+        resender == null
+            && WriteScope.of(commands, CommandObject::getArguments) != WriteScope.HARMLESS;
   }
 
   /**
@@ -322,15 +335,20 @@ final class PinnedTransaction extends AbstractTransaction {
     return wroteOutside || watched && resender != null ? queued.withoutRetry() : queued;
   }
 
+  /**
+   * Until EXEC, a transaction that can be retried moves to another connection instead of waiting.
+   */
   private void protect(WriteScope sent) {
-    recovery.protection().cover(sent);
+    recovery.protection().cover(sent, false);
     recovery.protection().reset();
-    if (sent.outlastsStall()) {
+    if (sent == WriteScope.RETRIED) {
       try {
         recovery.protection().prepare(node(), connection, deadline.resume().start());
       } finally {
         deadline.pause();
       }
+    } else if (sent == WriteScope.AWAITED) {
+      recovery.protection().outlastStall(node(), connection, deadline.resume().start());
     }
   }
 
@@ -404,6 +422,7 @@ final class PinnedTransaction extends AbstractTransaction {
     if (errors.isEmpty()) {
       protection.markNext(connection);
     }
+    protection.outlastStall(node(), connection, deadline.start());
     sentExec = true;
     send(new CommandArguments(Command.EXEC)); // stays in the buffer until the reply is asked for
     Marker marker = protection.marker();

@@ -45,6 +45,11 @@ final class TransactionDeadline {
     return deadline;
   }
 
+  /** Returns when the current write counts as having begun. */
+  long start() {
+    return deadline.start();
+  }
+
   /** Returns the time that the current write has left. */
   long leftNanos() {
     return deadline.leftNanos();

@@ -91,6 +91,7 @@ public final class Attempt {
       Lane lane, NodeConnection connection, WriteProtection protection, long start) {
     try {
       protection.prepare(lane.pool(), connection, start);
+      protection.outlastStall(lane.pool(), connection, start);
       protection.markNext(connection);
     } catch (RuntimeException | Error e) {
       connection.close();

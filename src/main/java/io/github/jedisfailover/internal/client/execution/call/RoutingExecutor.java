@@ -128,7 +128,7 @@ public final class RoutingExecutor implements CommandExecutor {
     // The check of an earlier attempt also applies to the retry after NOSCRIPT.
     WriteRecovery recovery =
         intent == CommandIntent.MASTER_ONLY
-            ? WriteRecovery.protecting(context, command.getArguments())
+            ? WriteRecovery.protecting(context, command.getArguments(), start)
             : null;
     try {
       while (true) {
@@ -139,6 +139,9 @@ public final class RoutingExecutor implements CommandExecutor {
         } catch (JedisNoScriptException e) {
           command = context.scripts().healed(command, e); // the node ran nothing
           if (command == null) {
+            if (recovery != null) {
+              recovery.expectText(asked.getArguments(), start);
+            }
             throw e;
           }
         }

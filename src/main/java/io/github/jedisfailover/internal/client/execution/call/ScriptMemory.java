@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.marking.ResentScripts;
 import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
@@ -30,6 +31,7 @@ public final class ScriptMemory {
   // Apart, so that programs which put values into their texts do not push out what was loaded.
   private final ScriptTexts loaded = new ScriptTexts();
   private final ScriptTexts evaluated = new ScriptTexts();
+  private final ResentScripts<WriteRecovery> resent = new ResentScripts<>();
   private final MonotonicClock clock;
   private volatile long flushedAt;
 
@@ -85,6 +87,19 @@ public final class ScriptMemory {
             && ReplyEffect.of(failure.getMessage(), withText) == ReplyEffect.REJECTED
         ? new CommandObject<>(withText, command.getBuilder())
         : null;
+  }
+
+  ResentScripts<WriteRecovery> resent() {
+    return resent;
+  }
+
+  /** Returns the digest of the script in an EVAL or EVALSHA, and otherwise an empty string. */
+  static String digestIn(CommandArguments command) {
+    return switch (command.size() < 2 ? "" : CommandNames.name(command)) {
+      case "EVAL" -> digest(CommandNames.at(command, 1).getRaw());
+      case "EVALSHA" -> digest(command);
+      default -> "";
+    };
   }
 
   /** For one attempt at a transaction, where a script cannot be healed afterwards. */

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.LostAttempts;
@@ -10,14 +11,16 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.marking.MarkerQuery;
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
-import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.ConsumerCommand;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Objects;
@@ -57,15 +60,36 @@ public final class WriteRecovery {
   /**
    * Returns the recovery for a single command, or null if {@code retryWrites} does not apply to it.
    */
-  static @Nullable WriteRecovery protecting(CallContext context, CommandArguments command) {
+  static @Nullable WriteRecovery protecting(
+      CallContext context, CommandArguments command, long now) {
     WriteScope scope =
         WriteProtection.appliesTo(context) ? WriteScope.of(command) : WriteScope.HARMLESS;
     if (!scope.outlastsStall()) {
       return null;
     }
     WriteRecovery recovery = new WriteRecovery(context);
-    recovery.protection.cover(scope);
+    recovery.protection.cover(
+        scope,
+        context.retry().repeats().contains(SideEffects.of(command))
+            || SpringCalls.STREAM.isMarked() && ConsumerCommand.of(command).allowsRetry(true));
+    WriteRecovery earlier =
+        context.scripts().resent().take(() -> ScriptMemory.digestIn(command), now);
+    if (earlier != null) {
+      recovery.absent = earlier.absent;
+      recovery.unanswered = earlier.unanswered;
+      recovery.retrying = true;
+    }
     return recovery;
+  }
+
+  /** Ends a call with {@code NOSCRIPT}, after which the application may send the script's text. */
+  void expectText(CommandArguments command, long start) {
+    if (absent != null) {
+      context
+          .scripts()
+          .resent()
+          .expect(ScriptMemory.digestIn(command), this, Deadline.sendBy(context.config(), start));
+    }
   }
 
   public WriteProtection protection() {
@@ -197,13 +221,11 @@ public final class WriteRecovery {
       try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
         connection.limit(rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
-        Progress next = ReplicationInfo.ask(connection).orElse(null);
+        Progress next = MasterQuery.beforeRetry(node, connection).orElse(null);
         if (next == null) {
           return WriteOutcome.UNKNOWN;
         }
-        if (next.kind() != Progress.Kind.MASTER) {
-          throw new JedisConnectionException(node + " is no longer the master");
-        }
+
         WriteOutcome outcome = sent == null ? WriteOutcome.UNKNOWN : byOffsets(sent, node, next);
         if (outcome == WriteOutcome.KEPT) {
           Objects.requireNonNull(write).awaitReplicasOf(lane.pool(), connection);

@@ -2,13 +2,11 @@ package io.github.jedisfailover.internal.client.execution.marking;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
-import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.ServerIdentity.Instance;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
@@ -16,14 +14,11 @@ import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
@@ -44,7 +39,7 @@ public final class MarkerKeys {
   private final FailoverConfig config;
   private final MonotonicClock clock;
   private final MarkerCleanup cleanup;
-  private final ReentrantLock creating = new ReentrantLock();
+  private final CreationTurns turns;
   private final Set<ServerError> warned = ConcurrentHashMap.newKeySet();
   private volatile @Nullable MarkerKey current;
   private volatile CreationPause pause = CreationPause.NONE;
@@ -53,6 +48,7 @@ public final class MarkerKeys {
     this.config = config;
     this.clock = clock;
     this.cleanup = cleanup;
+    turns = new CreationTurns(clock);
   }
 
   /**
@@ -68,18 +64,19 @@ public final class MarkerKeys {
     }
     long now = clock.nanos();
     MarkerKey key = reserved(instance, now, deadline);
-    if (!needsNewKey(key, instance, now) || !lock(key == null, deadline)) {
-      return key;
-    }
-    try {
-      long locked = clock.nanos();
-      if (needsNewKey(reserved(instance, locked, deadline), instance, locked)) {
-        create(instance.runId(), server, deadline);
+    long began = now;
+    while (needsNewKey(key, instance, now)) {
+      if (turns.tryRun(deadline - began, () -> create(instance, server, deadline))) {
+        return reserved(instance, clock.nanos(), deadline);
       }
-      return reserved(instance, clock.nanos(), deadline);
-    } finally {
-      creating.unlock();
+      if (key != null) {
+        break; // The old key serves until its successor exists.
+      }
+      turns.await(deadline - began, deadline);
+      now = clock.nanos();
+      key = reserved(instance, now, deadline);
     }
+    return key;
   }
 
   private @Nullable MarkerKey reserved(Instance instance, long now, long deadline) {
@@ -98,6 +95,11 @@ public final class MarkerKeys {
         && !pause.holds(instance.runId(), now)
         && !cleanup.isClosed()
         && supportsMarkers(instance);
+  }
+
+  private boolean needsNewKey(Instance instance, long deadline) {
+    long now = clock.nanos();
+    return needsNewKey(reserved(instance, now, deadline), instance, now);
   }
 
   private boolean supportsMarkers(Instance instance) {
@@ -133,32 +135,11 @@ public final class MarkerKeys {
     return reply instanceof byte[] text ? NodeInfo.parse(SafeEncoder.encode(text)) : NodeInfo.NONE;
   }
 
-  /** A writer without a key waits for the one that creates it, because it would have no marker. */
-  private boolean lock(boolean waits, long deadline) {
-    if (creating.tryLock()) {
-      return true;
+  private void create(Instance instance, OwnCommands server, long deadline) {
+    if (!needsNewKey(instance, deadline)) {
+      return;
     }
-    if (!waits) {
-      return false;
-    }
-    boolean interrupted = InterruptFlag.putAside();
-    try {
-      if (creating.tryLock(deadline - clock.nanos(), TimeUnit.NANOSECONDS)) {
-        return true;
-      }
-      throw new LeaseFailedException(
-          LeaseFailedException.Reason.LATE,
-          "the master did not reply before the write was sent",
-          null);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new JedisException("Interrupted while waiting for the master", e);
-    } finally {
-      InterruptFlag.restore(interrupted);
-    }
-  }
-
-  private void create(String runId, OwnCommands server, long deadline) {
+    String runId = instance.runId();
     String name = config.retryWritesKeyPrefix() + Entropy.id().substring(0, NAME_DIGITS);
     // The server may create the key although its reply is lost.
     register(name, runId, 0, deadline);
@@ -182,14 +163,19 @@ public final class MarkerKeys {
         return;
       }
     }
-    if (replies.get(2) instanceof Long base && base > 0) {
+    if (needsNewKey(instance, deadline)) { // Another writer may have been faster.
+      adopt(name, runId, replies.get(2), deadline);
+    }
+  }
+
+  private void adopt(String name, String runId, @Nullable Object expiry, long deadline) {
+    if (expiry instanceof Long base && base > 0) {
       current = register(name, runId, base, deadline);
     }
     long now = clock.nanos();
     pause = pause.afterCreation(runId, now);
     if (pause.holds(runId, now)) {
-      warn(
-          ServerError.OOM, "the marker key keeps disappearing. Check whether the master evicts it");
+      warn(ServerError.OOM, "the marker key keeps disappearing, by eviction, FLUSHDB or FLUSHALL");
     }
   }
 

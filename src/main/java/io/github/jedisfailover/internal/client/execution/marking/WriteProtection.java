@@ -23,6 +23,7 @@ public final class WriteProtection {
   private final MarkerKeys keys;
   private WriteScope scope = WriteScope.HARMLESS;
   private boolean marks = true;
+  private boolean repeatable;
 
   // These fields belong to the current attempt.
   private @Nullable MarkerKey key;
@@ -39,9 +40,14 @@ public final class WriteProtection {
     return context.config().retryWrites() && !context.failsFast();
   }
 
-  /** Sets what the following attempts send. Without it, they are not protected. */
-  public void cover(WriteScope commands) {
+  /**
+   * Sets what the following attempts send. Without it, they are not protected.
+   *
+   * @param mayRunTwice whether the call is also retried after an unknown outcome
+   */
+  public void cover(WriteScope commands, boolean mayRunTwice) {
     scope = commands;
+    repeatable = mayRunTwice;
   }
 
   public boolean isActive() {
@@ -60,9 +66,7 @@ public final class WriteProtection {
    */
   public void prepare(NodePool pool, NodeConnection connection, long start) {
     reset();
-    if (outlastsStall()) {
-      pool.stalls().watch(connection, Deadline.sendBy(context.config(), start));
-    }
+
     if (needsMarker()) {
       key =
           keyFor(connection, OwnCommands.pooled(pool, connection, () -> replyMillis(start)), start);
@@ -74,7 +78,7 @@ public final class WriteProtection {
   public void prepare(NodePool pool, SharedConnection shared, SharedCall write, long start) {
     reset();
     if (outlastsStall()) {
-      write.outlastTimeoutUntil(Deadline.sendBy(context.config(), start));
+      write.outlastTimeoutUntil(stallEnd(start));
     }
     if (needsMarker()) {
       write.markWith(
@@ -96,6 +100,20 @@ public final class WriteProtection {
       connection.questions().markNext(() -> stamp(prepared));
     }
     return prepared != null;
+  }
+
+  /** Lets the following commands of a pooled connection wait beyond the socket timeout. */
+  public void outlastStall(NodePool pool, NodeConnection connection, long start) {
+    if (outlastsStall()) {
+      pool.stalls().watch(connection, stallEnd(start));
+    }
+  }
+
+  /** A call that may run twice keeps the time for another attempt. */
+  private long stallEnd(long start) {
+    FailoverConfig config = context.config();
+    long spare = repeatable ? config.clientConfig().getSocketTimeoutMillis() * 1_000_000L : 0;
+    return Deadline.sendBy(config, start) - spare;
   }
 
   private Marker stamp(MarkerKey prepared) {

@@ -152,12 +152,14 @@ public final class SharedCall {
     }
   }
 
-  /** Creates a call of the library's own that prepares this one, and has the same time limits. */
+  /**
+   * Creates a call of the library's own that prepares this one, and has the same deadlines. It does
+   * not outlast the socket timeout, because the write can still move to another connection.
+   */
   public SharedCall preparation(CommandArguments own, int ownBytes) {
     SharedCall call = new SharedCall(own, ownBytes, true, start);
     call.limit(sendBy, answerBy, mayBeHeld);
-    call.outlasts = outlasts;
-    call.outlastsUntil = outlastsUntil;
+
     call.prepares = true;
     return call;
   }

@@ -34,7 +34,8 @@ public enum WriteScope {
       boolean migrates =
           CommandTraits.has(command, Trait.EXTERNAL_WRITE)
               && !CommandTraits.has(command, Trait.SCRIPT);
-      return migrates ? AWAITED : RETRIED;
+      // SWAPDB can bring back a marker key that has missed stamps.
+      return migrates || CommandTraits.has(command, Trait.UNTRACKED_WRITE) ? AWAITED : RETRIED;
     }
     if (CommandTraits.has(command, Trait.PUBLISHES)) {
       return AWAITED;

@@ -23,6 +23,7 @@ class WriteScopeTest {
       PUBLISH c m                              | AWAITED
       SET k v; SPUBLISH c m                    | AWAITED
       MIGRATE h 1 k 0 5                        | AWAITED
+      SWAPDB 0 1                               | AWAITED
       SELECT 1; SET k v                        | AWAITED
       SET k v; WATCH k                         | AWAITED
       SET k v; BLPOP q 1                       | BLOCKING
