@@ -184,6 +184,20 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets the socket timeout of the current {@link #clientConfig}, and makes it apply to the writes
+   * of {@link #retryWrites} even if it is 2 s. In a {@code JedisClientConfig}, that value cannot be
+   * distinguished from the default. A later {@code clientConfig} replaces the duration.
+   *
+   * @param timeout 1 ms to 1 h, in whole milliseconds
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B socketTimeout(Duration timeout) {
+    config.socketTimeout(timeout);
+    return self();
+  }
+
+  /**
    * Sizes and limits of each node's pool; default {@code ConnectionPoolConfig}. Its sizes take
    * precedence over those of {@link Preset#STANDARD}, even if they are the defaults.
    *
@@ -260,7 +274,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   /**
    * Sets how many multiplexed writes may be in flight on each shared connection; by default the
    * pool's {@code maxTotal}. Further writes wait. If the master crashes, each write in flight has
-   * an unknown outcome.
+   * an unknown outcome, unless {@link #retryWrites} retries it.
    *
    * @param writes 1 to 100,000
    * @return this builder
@@ -361,7 +375,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * Deadline of one call with all its waits and repeats, 1 ms to 1 h; default 10 s. A reply that is
-   * already being waited for is bounded by the socket time-out instead.
+   * already being waited for is bounded by the socket timeout instead, except with {@link
+   * #retryWrites}.
    *
    * @param timeout the duration, in whole milliseconds
    * @return this builder

@@ -175,7 +175,8 @@ public final class FailoverSettings {
 
   /**
    * Changes how long a reply may take. Connections in use go on as they are; idle ones are replaced
-   * when they would be used next.
+   * when they would be used next. From then on, the timeout also applies to the writes of {@link
+   * FailoverBuilder#retryWrites retryWrites}.
    *
    * @param timeout 1 ms to 1 h, in whole milliseconds
    * @return these settings

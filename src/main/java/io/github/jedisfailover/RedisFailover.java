@@ -22,6 +22,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * RedisFailover ha = RedisFailover.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
  *     .preset(Preset.STANDARD)
+ *     .retryWrites(true)
  *     .build();
  * RedisClient redis = RedisClient.builder()
  *     .clientConfig(ha.clientConfig())

@@ -20,6 +20,7 @@ import redis.clients.jedis.UnifiedJedis;
  * try (RedisFailoverClient redis = RedisFailoverClient.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379") // any may be the master
  *     .preset(Preset.STANDARD)
+ *     .retryWrites(true)
  *     .build()) {
  *   redis.set("order:1", "paid");          // the master
  *   String state = redis.get("order:1");   // a replica that has this write, or the master
@@ -33,9 +34,10 @@ import redis.clients.jedis.UnifiedJedis;
  *       until {@code callTimeout}, then {@code MasterUnavailableException}. Certainly not applied.
  *   <li>A read that fails is repeated on the next node; {@code ReplicaUnavailableException} when
  *       none that the policy allows answers in time.
- *   <li>A write that was sent and got no reply is not repeated: {@code OutcomeUnknownException}. It
- *       may have been applied. {@code RetryPolicy.repeating(..)} opts in to repeats by side effect;
- *       see {@link io.github.jedisfailover.config.SideEffect}.
+ *   <li>A write that was sent and got no reply is retried if {@link FailoverBuilder#retryWrites
+ *       retryWrites} proves that the new master lacks it. Otherwise it throws {@code
+ *       OutcomeUnknownException}, and may have been applied. {@code RetryPolicy.repeating(..)} opts
+ *       in to repeats by side effect; see {@link io.github.jedisfailover.config.SideEffect}.
  *   <li>Any other reply of the server, errors included, goes to the caller as it is.
  * </ul>
  *

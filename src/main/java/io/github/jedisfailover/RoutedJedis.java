@@ -88,8 +88,9 @@ public abstract class RoutedJedis extends CommonJedis {
    * A transaction on one connection of the current master, held until it is closed. A connection
    * that breaks, or a node that is no master any more, ends it: {@code NotAppliedException} if its
    * {@code EXEC} was not sent or refused, {@code OutcomeUnknownException} if it was sent and no
-   * reply came. It is never continued on another master; {@link #transact} begins again by itself.
-   * For the rest as in Jedis: {@code exec()} answers {@code null} if a watched key was changed.
+   * reply came. Only {@link FailoverBuilder#retryWrites retryWrites} resends it to another master,
+   * and not after {@code WATCH}; {@link #transact} begins again by itself. For the rest as in
+   * Jedis: {@code exec()} answers {@code null} if a watched key was changed.
    *
    * @param doMulti whether {@code MULTI} comes first; without it commands run at once until {@code
    *     multi()} is called, after {@code watch()} say
@@ -121,8 +122,9 @@ public abstract class RoutedJedis extends CommonJedis {
    * }</pre>
    *
    * <p>The function is called again, on the master of that moment, if the connection broke before
-   * {@code EXEC} was sent, if the node is no master any more, or if a watched key was changed by
-   * somebody else: until {@code callTimeout} or the retry policy's {@code maxAttempts}. It must
+   * {@code EXEC} was sent, if the node is no master any more, if {@link FailoverBuilder#retryWrites
+   * retryWrites} proves that the new master lacks the transaction, or if a watched key was changed
+   * by somebody else: until {@code callTimeout} or the retry policy's {@code maxAttempts}. It must
    * therefore have no effects but those of the transaction. It is not called again after a command
    * that writes before {@code multi()}. What it throws discards the transaction and is passed on.
    *
@@ -136,7 +138,7 @@ public abstract class RoutedJedis extends CommonJedis {
    * @throws io.github.jedisfailover.exceptions.MasterUnavailableException if there is no master in
    *     time; nothing was applied
    * @throws io.github.jedisfailover.exceptions.OutcomeUnknownException if {@code EXEC} was sent and
-   *     no reply came
+   *     no reply came, and the transaction may have been applied
    */
   public <T> T transact(
       Function<? super AbstractTransaction, ? extends Supplier<T>> body, String... watched) {

@@ -616,7 +616,7 @@ public final class FailoverConfig {
     /**
      * Deadline of one call: waiting for a connection, for a new master and all repeats included. 1
      * ms to 1 h; default 10 s. A reply that is already being waited for is bounded by the socket
-     * time-out instead.
+     * timeout instead, except with {@link #retryWrites}.
      *
      * @param timeout the duration, in whole milliseconds
      * @return this builder
@@ -715,7 +715,7 @@ public final class FailoverConfig {
     /**
      * Sets how many multiplexed writes may be in flight on each shared connection; by default the
      * pool's {@code maxTotal}. Further writes wait. If the master crashes, each write in flight has
-     * an unknown outcome.
+     * an unknown outcome, unless {@link #retryWrites} retries it.
      *
      * @param writes 1 to 100,000
      * @return this builder

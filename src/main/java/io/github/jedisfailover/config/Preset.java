@@ -70,7 +70,8 @@ public enum Preset {
    *
    * <p>A network partition of 3 s causes a failover, which can lose {@link Durability#ASYNC}
    * writes. If the master crashes under full load, up to 200 multiplexed writes have an unknown
-   * outcome. The page <em>Configuration</em> of the manual lists all costs.
+   * outcome, so also enable {@link FailoverConfig.Builder#retryWrites retryWrites}. The page
+   * <em>Configuration</em> of the manual lists all costs.
    */
   STANDARD(client -> {}, MonitorConfig.Builder::preferNodeElection); // FailoverConfig has the rest.
 

@@ -6,8 +6,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 /**
  * The command may or may not have been applied, or may not last: it was handed to the socket and no
  * reply came, or a reply came that is not sure to be kept as its {@link
- * io.github.jedisfailover.config.Durability} promises. It is not repeated behind the caller's back;
- * read the value back, or make the operation idempotent and opt in to repeating it.
+ * io.github.jedisfailover.config.Durability} promises. The setting {@code retryWrites} avoids most
+ * of these exceptions. For the rest, read the value back, or retry an idempotent operation.
  */
 public class OutcomeUnknownException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;

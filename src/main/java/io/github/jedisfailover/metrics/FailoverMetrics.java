@@ -73,8 +73,8 @@ public interface FailoverMetrics {
   /**
    * A command is tried again.
    *
-   * @param reason {@code not-sent}, {@code refused}, {@code read}, {@code opted-in}, {@code lost}
-   *     or {@code transaction}
+   * @param reason {@code not-sent}, {@code refused}, {@code read}, {@code opted-in}, {@code
+   *     absent}, {@code lost} or {@code transaction}
    */
   default void retried(String reason) {}
 

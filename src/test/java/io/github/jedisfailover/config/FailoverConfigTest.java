@@ -44,6 +44,8 @@ class FailoverConfigTest {
             .copyTimeout(Duration.ofSeconds(9))
             .subscribeByReadFrom(true)
             .touchKeys(false)
+            .retryWrites(true)
+            .retryWritesKeyPrefix("app-sent-")
             .retry(RetryPolicy.DEFAULT.withMaxAttempts(7))
             .callTimeout(Duration.ofSeconds(7))
             .startTimeout(Duration.ofSeconds(8))

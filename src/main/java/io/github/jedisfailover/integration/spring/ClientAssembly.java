@@ -63,9 +63,8 @@ final class ClientAssembly {
         note = "\n" + service.get();
         return startOn(service.get(), customizers);
       }
-      RedisFailover.Builder builder = RedisFailover.builder();
       JedisClientConfig connections = defaults.connections(details == null);
-      builder.clientConfig(connections).poolConfig(defaults.pool());
+      RedisFailover.Builder builder = defaults.builder(connections);
       if (properties.hasAdoptedSentinels()) {
         builder.sentinelClientConfig(tlsOf(connections));
       }
@@ -98,11 +97,8 @@ final class ClientAssembly {
   private RedisFailover startOn(
       ServiceServer server, List<JedisFailoverBuilderCustomizer> customizers) {
     log.warn("{}", server);
-    RedisFailover.Builder builder = RedisFailover.builder();
-    builder
-        .clientConfig(server.connections())
-        .poolConfig(defaults.pool())
-        .settings(server.settings());
+    RedisFailover.Builder builder =
+        defaults.builder(server.connections()).settings(server.settings());
     customizers.forEach(c -> c.customize(builder));
     // A customizer must not lead a test back to the group.
     return builder

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisProtocol;
 
 /**
@@ -109,7 +111,18 @@ final class SpringDataDefaults {
         .sslParameters(parameters);
   }
 
-  GenericObjectPoolConfig<Connection> pool() {
+  /** Returns a builder with Boot's properties, which the settings and customizers can override. */
+  RedisFailover.Builder builder(JedisClientConfig connections) {
+    RedisFailover.Builder builder =
+        RedisFailover.builder().clientConfig(connections).poolConfig(pool());
+    // Any other value is evidently explicit, and may be outside the setter's range, as 0 is.
+    if (connections.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT) {
+      ifSet("timeout", Duration.class, builder::socketTimeout);
+    }
+    return builder;
+  }
+
+  private GenericObjectPoolConfig<Connection> pool() {
     UnsizedPoolConfig config = new UnsizedPoolConfig(); // Its defaults are also Boot's.
     ifSet("jedis.pool.max-active", Integer.class, config::setMaxTotal);
     ifSet("jedis.pool.max-idle", Integer.class, config::setMaxIdle);

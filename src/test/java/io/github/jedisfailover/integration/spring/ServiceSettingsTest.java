@@ -23,7 +23,8 @@ class ServiceSettingsTest {
       pool.maxTotal pool.maxWait pool.minEvictableIdleDuration pool.minIdle
       pool.numTestsPerEvictionRun pool.testOnBorrow pool.testOnCreate pool.testOnReturn
       pool.testWhileIdle pool.timeBetweenEvictionRuns preset protocol readFrom restartGrace
-      retry.initialBackoff retry.maxAttempts retry.maxBackoff retry.repeats sharedConnections
+      retry.initialBackoff retry.maxAttempts retry.maxBackoff retry.repeats retryWrites
+      retryWritesKeyPrefix sharedConnections
       sharedWriteLimit socketTimeout startTimeout subscribeByReadFrom touchKeys unreachableAfter
       uri warmConnections warmTimeout whenUncertain
       """;

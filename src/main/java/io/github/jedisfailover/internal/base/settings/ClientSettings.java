@@ -151,7 +151,9 @@ final class ClientSettings {
                 "retryWritesKeyPrefix",
                 String.class,
                 (d, t) -> d.client.retryWritesKeyPrefix(t.value()))
-            .about("Prefix of the marker keys, for an ACL that restricts keys.", "jedis-failover-sent-")
+            .about(
+                "Prefix of the marker keys, for an ACL that restricts keys.",
+                "jedis-failover-sent-")
             .shown(FailoverConfig::retryWritesKeyPrefix),
         Setting.of("jmx", Boolean.class, (d, t) -> d.jmx = t.truth())
             .about(

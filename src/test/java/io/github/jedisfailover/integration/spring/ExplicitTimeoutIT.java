@@ -1,0 +1,87 @@
+package io.github.jedisfailover.integration.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+
+/** With {@code retry-writes}, an explicit socket timeout applies even if it equals the default. */
+@NeedsRedis7("PEXPIRETIME")
+class ExplicitTimeoutIT {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  private final RedisServers servers = RedisServers.open();
+  private final RedisNode node = servers.start();
+
+  @AfterEach
+  void stop() {
+    servers.close();
+  }
+
+  @Test
+  void onlyTheDefaultTimeoutLetsAWriteOutlastAStall() {
+    ApplicationContextRunner plain =
+        new ApplicationContextRunner()
+            .withConfiguration(
+                AutoConfigurations.of(
+                    JedisFailoverAutoConfiguration.class, DataRedisAutoConfiguration.class))
+            .withPropertyValues(
+                "jedis-failover.nodes=" + node.address(),
+                "jedis-failover.election=nodes",
+                "jedis-failover.retry-writes=true",
+                "jedis-failover.call-timeout=60s");
+    ApplicationContextRunner timed = plain.withPropertyValues("spring.data.redis.timeout=2s");
+
+    plain.run(
+        unset ->
+            timed.run(
+                boot -> plain.run(changed -> stall(client(unset), client(boot), client(changed)))));
+  }
+
+  private void stall(
+      RedisFailoverClient unset, RedisFailoverClient boot, RedisFailoverClient changed) {
+    changed.settings().socketTimeout(Duration.ofSeconds(2));
+    unset.settings().change("connectionTimeout", "5s");
+    // Create the marker keys, so that the pause holds the writes themselves.
+    List.of(unset, boot, changed).forEach(client -> client.set("first", "write"));
+    node.command("CLIENT", "PAUSE", "60000", "WRITE");
+
+    Future<Long> waiting = increment(unset);
+    await().until(() -> "1".equals(node.info("clients").get("blocked_clients")));
+    List<Future<Long>> limited = List.of(increment(boot), increment(changed));
+    assertThat(limited)
+        .allSatisfy(
+            write ->
+                assertThat(write)
+                    .failsWithin(LIMIT)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(OutcomeUnknownException.class));
+    node.command("CLIENT", "UNPAUSE");
+
+    assertThat(waiting).succeedsWithin(LIMIT).isEqualTo(1L);
+  }
+
+  private static Future<Long> increment(RedisFailoverClient client) {
+    FutureTask<Long> write = new FutureTask<>(() -> client.incr("count"));
+    new Thread(write).start();
+    return write;
+  }
+
+  private static RedisFailoverClient client(ApplicationContext context) {
+    return context.getBean(RedisFailoverClient.class);
+  }
+}
