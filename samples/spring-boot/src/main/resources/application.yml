@@ -2,6 +2,7 @@
 jedis-failover:
   nodes: ${REDIS_NODES:localhost:6379}  # One server for development, and at least three for failover.
   preset: standard                      # Node election and multiplexing. A partition of 3 s can lose writes.
+  retry-writes: true                    # Retries a write in flight if the new master lacks it.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins
 

@@ -151,6 +151,7 @@ class SecurityPageIT {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
         .clientConfig(user("app"))
+        .retryWrites(true)
         .startTimeout(Duration.ofSeconds(60))
         .callTimeout(Duration.ofSeconds(60))
         .copyTimeout(Duration.ofSeconds(30));

@@ -31,7 +31,7 @@ class RecommendedSettingsTest {
   @Test
   void theClientsAgree() throws IOException {
     assertThat(client("spring-boot/src/main/resources/application.yml"))
-        .contains("  preset: standard")
+        .contains("  preset: standard", "  retry-writes: true")
         .isEqualTo(client("compose/app/application.yml"));
   }
 

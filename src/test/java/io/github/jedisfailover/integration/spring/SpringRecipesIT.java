@@ -42,6 +42,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.util.StringUtils;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Runs the manual's recipes for an existing application. */
@@ -79,6 +80,7 @@ class SpringRecipesIT {
           .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
           .masterName(main.health().masterName())
           .preset(Preset.STANDARD)
+          .retryWrites(true)
           .mayLead(false)
           .clientName("reports")
           .clientConfig(
@@ -153,7 +155,12 @@ class SpringRecipesIT {
       service.store().set("document", "2");
       assertThat(cache.get("before", String.class)).isEqualTo("1");
       assertThat(promoted.command("EXISTS", "prices::after", "usual", "document")).isEqualTo(3L);
-      assertThat(promoted.info("keyspace").get("db1")).startsWith("keys=2,");
+      try (Jedis server = new Jedis(promoted.address().host(), promoted.port())) {
+        server.select(1);
+        assertThat(server.keys("*"))
+            .filteredOn(key -> !key.startsWith("jedis-failover-sent-"))
+            .containsExactlyInAnyOrder("before", "after");
+      }
     }
   }
 

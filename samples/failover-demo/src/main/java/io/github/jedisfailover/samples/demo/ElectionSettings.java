@@ -11,6 +11,7 @@ final class ElectionSettings {
   static Map<String, String> of(Options options) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("preset", "standard");
+    settings.put("retry-writes", "true");
     if (options.setsDownAfter()) {
       settings.put("down-after", options.downAfterMillis() + "ms");
     }

@@ -78,6 +78,7 @@ final class Scene implements AutoCloseable {
         .monitor(redis.monitors().get(0).monitor())
         .clientName("demo")
         .poolConfig(pool)
+        .retryWrites(true)
         .durability(options.durable() ? Durability.REPLICATED : Durability.ASYNC)
         .listener(timeline.client())
         .build();

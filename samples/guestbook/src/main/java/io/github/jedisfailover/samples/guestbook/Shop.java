@@ -84,6 +84,7 @@ final class Shop {
   private RedisFailoverClient connect(RedisFailoverClient.Builder builder) {
     return builder
         .preset(Preset.STANDARD)
+        .retryWrites(true)
         .clientName("guestbook")
         // All that is written here can be written twice without harm.
         .retry(RetryPolicy.DEFAULT.repeating(SideEffect.LAST_WRITE_WINS))

@@ -3,6 +3,7 @@ jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
   preset: standard
+  retry-writes: true
   user: app
   password: "{{appPassword}}"
   monitor-user: monitor

@@ -99,6 +99,9 @@ class InitIT {
       // Only the monitor can replace the master.
       try (RedisFailoverClient client = application().mayLead(false).build()) {
         write(client, "before", 1);
+        assertThat(master().redis("INFO commandstats"))
+            .as("the application's user may send the marker of retry-writes")
+            .containsPattern("cmdstat_pexpireat:calls=[1-9]");
         StagedNode master = master();
         master.job().kill();
         await().ignoreExceptions().until(() -> "OK".equals(client.set("after", "value")));
@@ -134,7 +137,13 @@ class InitIT {
   private void write(RedisFailoverClient client, String key, int keys) {
     await().ignoreExceptions().until(() -> "OK".equals(client.set(key, "value")));
     for (StagedNode node : nodes) {
-      await().untilAsserted(() -> assertThat(node.redis("DBSIZE")).isEqualTo("" + keys));
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(node.redis("--scan").lines())
+                      .filteredOn(name -> !name.startsWith("jedis-failover-sent-"))
+                      .contains(key)
+                      .hasSize(keys));
     }
   }
 
