@@ -14,79 +14,96 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Relays one command and its reply at a time, so that a test can inject a fault at an exact
  * command. It does not support push messages.
  */
-final class CommandProxy implements AutoCloseable {
+public final class CommandProxy implements AutoCloseable {
   private final NodeAddress target;
   private final TcpServer server;
   private final Queue<Exchange> exchanges = new ConcurrentLinkedQueue<>();
-  private final AtomicReference<Breakpoint> armed = new AtomicReference<>();
+  private final Queue<Breakpoint> breakpoints = new ConcurrentLinkedQueue<>();
 
   /** A command in its wire format, and the client's port, which identifies the connection. */
-  record Request(int connection, String text) {
-    boolean has(String word) {
+  public record Request(int connection, String text) {
+    public boolean has(String word) {
       return text.contains("\r\n" + word + "\r\n");
     }
   }
 
   /** A command that the server has answered. The reply may not have reached the client. */
-  record Exchange(Request request, String reply) {}
+  public record Exchange(Request request, String reply) {}
 
   /** Holds one command back until the test decides what happens to it. */
-  static final class Breakpoint {
+  public static final class Breakpoint {
     private final String word;
     private final CompletableFuture<Request> reached = new CompletableFuture<>();
     private final CompletableFuture<Boolean> runs = new CompletableFuture<>();
     private final CompletableFuture<String> reply = new CompletableFuture<>();
     private final CompletableFuture<Boolean> replies = new CompletableFuture<>();
+    private final CompletableFuture<Socket> client = new CompletableFuture<>();
+    private volatile boolean dropsReplies;
 
     private Breakpoint(String word) {
       this.word = word;
     }
 
-    Request awaitRequest() throws Exception {
+    public boolean isReached() {
+      return reached.isDone();
+    }
+
+    public Request awaitRequest() throws Exception {
       return Waits.resultOf(reached);
     }
 
     /** Lets the server run the command, and returns the reply without delivering it. */
-    String execute() throws Exception {
+    public String execute() throws Exception {
       runs.complete(true);
       return Waits.resultOf(reply);
     }
 
-    void deliverReply() {
+    public void deliverReply() {
       replies.complete(true);
     }
 
+    /** Lets the server run this command and all later ones of its connection, without replies. */
+    public void resumeWithoutReplies() {
+      dropsReplies = true;
+      runs.complete(true);
+      replies.complete(true);
+    }
+
+    /** Closes only the client's side. The commands of the held packet can still run. */
+    public void disconnectClient() throws Exception {
+      Waits.resultOf(client).close();
+    }
+
     /** Closes the connection, unless the reply was delivered. */
-    void disconnect() {
+    public void disconnect() {
       runs.complete(false);
       replies.complete(false);
     }
   }
 
-  CommandProxy(NodeAddress target) {
+  public CommandProxy(NodeAddress target) {
     this.target = target;
     server = new TcpServer(this::serve);
   }
 
-  NodeAddress address() {
+  public NodeAddress address() {
     return server.address();
   }
 
   /** Holds back the next command that has this name or argument. */
-  Breakpoint breakAt(String word) {
+  public Breakpoint breakAt(String word) {
     Breakpoint breakpoint = new Breakpoint(word);
-    armed.set(breakpoint);
+    breakpoints.add(breakpoint);
     return breakpoint;
   }
 
   /** Returns the answered commands that have this name or argument, in order. */
-  List<Exchange> exchanges(String word) {
+  public List<Exchange> exchanges(String word) {
     return exchanges.stream().filter(exchange -> exchange.request().has(word)).toList();
   }
 
@@ -96,10 +113,11 @@ final class CommandProxy implements AutoCloseable {
         InputStream requests = new BufferedInputStream(client.getInputStream());
         InputStream replies = new BufferedInputStream(node.getInputStream())) {
       client.setTcpNoDelay(true);
+      boolean dropsReplies = false;
       while (true) {
         Request request = new Request(client.getPort(), readFrame(requests));
-        Breakpoint stop = armed.get();
-        boolean held = stop != null && request.has(stop.word) && stop.reached.complete(request);
+        Breakpoint stop = claimBreakpoint(request, client);
+        boolean held = stop != null;
         if (held && !stop.runs.join()) {
           return;
         }
@@ -111,10 +129,24 @@ final class CommandProxy implements AutoCloseable {
           if (!stop.replies.join()) {
             return;
           }
+          dropsReplies |= stop.dropsReplies;
         }
-        client.getOutputStream().write(reply.getBytes(ISO_8859_1));
+        if (!dropsReplies) {
+          client.getOutputStream().write(reply.getBytes(ISO_8859_1));
+        }
       }
     }
+  }
+
+  /** Returns the unused breakpoint that holds this request, or null. */
+  private Breakpoint claimBreakpoint(Request request, Socket client) {
+    for (Breakpoint breakpoint : breakpoints) {
+      if (request.has(breakpoint.word) && breakpoint.reached.complete(request)) {
+        breakpoint.client.complete(client);
+        return breakpoint;
+      }
+    }
+    return null;
   }
 
   private static String readFrame(InputStream in) throws IOException {
@@ -145,9 +177,6 @@ final class CommandProxy implements AutoCloseable {
   @Override
   public void close() {
     server.close();
-    Breakpoint last = armed.get();
-    if (last != null) {
-      last.disconnect();
-    }
+    breakpoints.forEach(Breakpoint::disconnect);
   }
 }

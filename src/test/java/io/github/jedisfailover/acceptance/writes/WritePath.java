@@ -17,7 +17,7 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The ways in which a write reaches its socket. Each appends one element to a list. */
-enum WritePath {
+public enum WritePath {
   POOLED,
   /** Replicated writes have their own shared connection, with another implementation. */
   MULTIPLEXED,
@@ -58,7 +58,7 @@ enum WritePath {
     return key -> append(client, key);
   }
 
-  long append(RedisFailoverClient client, String key) {
+  public long append(RedisFailoverClient client, String key) {
     return switch (this) {
       case POOLED, MULTIPLEXED -> client.rpush(key, ELEMENT);
       case PIPELINE -> pipelined(client.pipelined(), key);
