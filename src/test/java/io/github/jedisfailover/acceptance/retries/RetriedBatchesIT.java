@@ -4,6 +4,7 @@ import static io.github.jedisfailover.acceptance.retries.RetryPath.PIPELINE;
 import static io.github.jedisfailover.acceptance.retries.RetryPath.SPRING_TRANSACTION;
 import static io.github.jedisfailover.acceptance.retries.RetryPath.TRANSACT;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.KEY;
+import static io.github.jedisfailover.acceptance.retries.RetryStage.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.FailoverPipeline;
@@ -137,6 +138,31 @@ class RetriedBatchesIT {
     stage.stopReplication();
     multi.deliverReply();
     exec.execute();
+    stage.failOver(call);
+    stage.assertUnknown(call, 1);
+  }
+
+  @Test
+  void transactDoesNotRunAFunctionAgainThatHasAlreadyCommitted() throws Exception {
+    RedisFailoverClient client = stage.openWarm(TRANSACT);
+    Breakpoint firstExec = stage.proxy().breakAt("EXEC");
+    Breakpoint secondExec = stage.proxy().breakAt("EXEC");
+    Future<Long> call =
+        stage
+            .callers()
+            .submit(
+                () ->
+                    client.transact(
+                        transaction -> {
+                          transaction.rpush(KEY, "first");
+                          transaction.exec();
+                          transaction.multi();
+                          return transaction.rpush(OTHER_KEY, "second");
+                        }));
+    firstExec.execute();
+    stage.stopReplication();
+    firstExec.deliverReply();
+    secondExec.execute();
     stage.failOver(call);
     stage.assertUnknown(call, 1);
   }

@@ -24,7 +24,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** The calls that {@code retryWrites} excludes fail, although the new master lacks them. */
+/** The calls that {@code retryWrites} excludes fail, whatever a marker would show. */
 @NeedsRedis7("PEXPIRETIME")
 class UnretriedCallsIT {
   @AutoClose private final RetryStage stage = new RetryStage();
@@ -75,6 +75,19 @@ class UnretriedCallsIT {
       default ->
           client.executeCommand(new CommandArguments(command).addObjects(List.of(arguments)));
     };
+  }
+
+  /** The second SWAPDB brings back a key that its marker could not reach. */
+  @Test
+  void swapdbIsNotRetried() throws Exception {
+    RedisFailoverClient client = stage.openWarm(POOLED);
+    stage.append(KEY);
+    CommandArguments swap = new CommandArguments(Protocol.Command.SWAPDB).add(0).add(1);
+    client.executeCommand(swap);
+    Future<?> call = stage.runUnanswered("SWAPDB", () -> client.executeCommand(swap));
+    stage.awaitReplicated();
+    stage.failOver(call);
+    stage.assertUnknown(call, 1);
   }
 
   @Test
