@@ -1,0 +1,105 @@
+package io.github.jedisfailover.acceptance.stalls;
+
+import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.TcpServer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A firewall drops the requests on open connections, so waiting for their replies is pointless. */
+@NeedsRedis7("PEXPIRETIME")
+class ForgottenWritesIT {
+  private final StallStage stage = new StallStage();
+  private final AtomicInteger table = new AtomicInteger();
+  private final AtomicBoolean dropsNextMarker = new AtomicBoolean();
+  private final TcpServer firewall = new TcpServer(this::relay);
+
+  @AfterEach
+  void close() {
+    firewall.close();
+    stage.close();
+  }
+
+  private void relay(Socket client) throws IOException {
+    int known = table.get();
+    try (Socket server = firewall.connect(stage.master.address());
+        InputStream requests = client.getInputStream()) {
+      client.setTcpNoDelay(true);
+      firewall.start(() -> server.getInputStream().transferTo(client.getOutputStream()));
+      byte[] buffer = new byte[4096];
+      for (int count = requests.read(buffer); count > 0; count = requests.read(buffer)) {
+        if (new String(buffer, 0, count, StandardCharsets.US_ASCII).contains("jedis-failover-sent-")
+            && dropsNextMarker.getAndSet(false)) {
+          known = -1;
+        }
+        if (known == table.get()) {
+          server.getOutputStream().write(buffer, 0, count);
+        }
+      }
+    }
+  }
+
+  @Test
+  void theConnectionCheckEndsTheWaitOfASingleCaller() {
+    stage.reachMasterThrough(firewall.address());
+    List<Caller> callers =
+        new ArrayList<>(stage.callers("spare", RETRYING, path -> !path.isTransaction()));
+    callers.forEach(caller -> FaultStage.warmUp(caller.redis(), 3));
+    callers.addAll(stage.callers("multiplexed", RETRYING, WritePath::isShared));
+    stage.warmUp();
+    table.incrementAndGet();
+
+    Writes.start(callers).assertUnknown();
+
+    Writes.start(callers).assertCounted(1, stage.master);
+  }
+
+  /** The check needs an idle connection, because the write's own cannot take a {@code PING}. */
+  @Test
+  void withoutAnIdleConnectionOnlyCallsThatCannotBeRetriedFail() {
+    stage.reachMasterThrough(firewall.address());
+    Map<String, String> limited = retryingWith("callTimeout", "5s");
+    Caller counting = stage.caller("counting", limited, WritePath.COMMAND, Durability.ASYNC);
+    limited.put("retry.repeats", "read,last-write-wins");
+    Caller optedIn = stage.caller("opted-in", limited, WritePath.COMMAND, Durability.ASYNC);
+    List<Caller> transactions = stage.callers("before-exec", RETRYING, WritePath::isTransaction);
+    stage.warmUp();
+    table.incrementAndGet();
+
+    Writes unsent = Writes.start(transactions);
+    Writes sent = Writes.start(List.of(counting));
+
+    assertThat(optedIn.redis().set("key", "value")).isEqualTo("OK");
+    unsent.assertCounted(1, stage.master);
+    sent.assertUnknown();
+  }
+
+  @Test
+  void anUnansweredCreationOfTheMarkerFailsNoWrite() {
+    stage.reachMasterThrough(firewall.address());
+    Caller caller = stage.caller("first", RETRYING, WritePath.COMMAND, Durability.ASYNC);
+    dropsNextMarker.set(true);
+    Writes creating = Writes.start(List.of(caller));
+    await().untilFalse(dropsNextMarker);
+
+    assertThat(caller.redis().within(Duration.ofSeconds(3)).incr("other")).isOne();
+
+    creating.assertCounted(1, stage.master);
+  }
+}
