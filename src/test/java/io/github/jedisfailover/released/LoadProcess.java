@@ -2,17 +2,19 @@ package io.github.jedisfailover.released;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 
 /** Runs {@link LoadMain} with one version of the library. */
 final class LoadProcess implements AutoCloseable {
@@ -55,11 +57,8 @@ final class LoadProcess implements AutoCloseable {
     this.version = version;
     this.prefix = directory.getFileName() + ":" + version + ":";
     this.output = directory.resolve("load-" + version);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(List.of(jvmOptions));
-    command.addAll(List.of("-Xmx128m", "-cp", version.classPath(), LoadMain.class.getName()));
+    List<String> command = ChildJvm.commandWith(version.classPath(), jvmOptions);
+    command.addAll(List.of("-Xmx128m", LoadMain.class.getName()));
     command.addAll(List.of(list(nodes), list(voters), prefix, Boolean.toString(durable)));
     try {
       process =
@@ -112,9 +111,15 @@ final class LoadProcess implements AutoCloseable {
     int known = printed(LoadMain.STATUS).size();
     process.getOutputStream().write('?');
     process.getOutputStream().flush();
-    return await("status of the " + this)
-        .until(() -> printed(LoadMain.STATUS), all -> all.size() > known)
-        .get(known);
+    try {
+      return await()
+          .atMost(Waits.JVM_START)
+          .until(() -> printed(LoadMain.STATUS), all -> all.size() > known)
+          .get(known);
+    } catch (ConditionTimeoutException e) {
+      throw new IllegalStateException(
+          "The " + this + " has no status:\n" + Files.readString(output), e);
+    }
   }
 
   private List<String> printed(String label) throws IOException {

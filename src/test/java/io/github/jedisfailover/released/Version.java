@@ -1,6 +1,7 @@
 package io.github.jedisfailover.released;
 
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.testsupport.MonitorMain;
 import java.io.File;
 import java.io.IOException;
@@ -59,7 +60,7 @@ enum Version {
 
   String classPath() {
     if (this == PRESENT) {
-      return System.getProperty("java.class.path");
+      return ChildJvm.classPath();
     }
     URI tests =
         URI.create(

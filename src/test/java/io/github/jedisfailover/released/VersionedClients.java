@@ -7,6 +7,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.NamedGroup;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ final class VersionedClients implements AutoCloseable {
     RedisNode master = group().master();
     String before = master.command("LLEN", LoadMain.WRITES).toString();
     await("writes of " + running)
+        .atMost(Waits.JVM_START)
         .until(
             () -> {
               String fresh = master.command("LRANGE", LoadMain.WRITES, before, "-1").toString();

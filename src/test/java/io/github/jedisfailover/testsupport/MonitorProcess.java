@@ -1,5 +1,6 @@
 package io.github.jedisfailover.testsupport;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.testkit.Signals;
@@ -149,8 +150,8 @@ public final class MonitorProcess implements AutoCloseable {
   /** Waits until it knows a master. */
   public MonitorProcess awaitMaster() {
     await("monitor " + spec.listen() + " knows a master")
-        .atMost(STARTED)
-        .until(() -> knowsMasterOrThrow());
+        .atMost(Waits.JVM_START)
+        .untilAsserted(() -> assertThat(knowsMasterOrThrow()).as("%s", lines).isTrue());
     return this;
   }
 

@@ -12,6 +12,9 @@ public final class Waits {
   /** How long a test waits for something that must happen. This is also Awaitility's default. */
   public static final Duration DEFAULT = Duration.ofSeconds(60);
 
+  /** How long a new JVM may take. Beside other tests, it can get a tenth of a core. */
+  public static final Duration JVM_START = Duration.ofMinutes(3);
+
   /** A product timeout that outlasts every wait, so it cannot be what ended a call. */
   public static final Duration NEVER_EXPIRES = Duration.ofMinutes(10);
 

@@ -47,7 +47,7 @@ class SeveralAddressesIT {
             .redirectOutput(output.toFile())
             .start();
     try {
-      await().atMost(Waits.DEFAULT.multipliedBy(3)).until(() -> !application.isAlive());
+      await().atMost(Waits.JVM_START).until(() -> !application.isAlive());
       assertThat(application.exitValue()).as(Files.readString(output)).isZero();
     } finally {
       application.destroy();

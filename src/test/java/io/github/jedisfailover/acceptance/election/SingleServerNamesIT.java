@@ -50,7 +50,7 @@ class SingleServerNamesIT {
               .redirectOutput(output.toFile())
               .start();
       try {
-        await().atMost(Waits.DEFAULT.multipliedBy(3)).until(() -> !application.isAlive());
+        await().atMost(Waits.JVM_START).until(() -> !application.isAlive());
         assertThat(application.exitValue()).as(Files.readString(output)).isZero();
       } finally {
         application.destroyForcibly();

@@ -1,8 +1,6 @@
 package io.github.jedisfailover.integration.opentelemetry;
 
 import static io.github.jedisfailover.integration.opentelemetry.MultiplexedProgram.CALLS;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.matrix.OtherJedis;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -11,7 +9,6 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,14 +20,12 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.json.JSONArray;
 import org.json.JSONObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** OpenTelemetry's agent sees each multiplexed call once, and none of the library's commands. */
 class AgentSpansIT {
-  private static final Path AGENT =
-      Path.of("target", "opentelemetry-agent", "opentelemetry-javaagent.jar");
   private static final String EXPORTED = "OtlpJsonLoggingSpanExporter - ";
   private static final int STATUS_ERROR = 2;
   private static final int KIND_CLIENT = 3;
@@ -40,9 +35,18 @@ class AgentSpansIT {
   /** The trace is the name of the parent span, or empty. */
   private record Span(String trace, String name, String server, boolean failed, long millis) {}
 
-  @ParameterizedTest(name = "oldest Jedis: {0}")
-  @ValueSource(booleans = {false, true})
-  void eachCallHasOneSpanAndAnIdleLeaderHasNone(boolean oldest) throws IOException {
+  @Test
+  void eachCallHasOneSpanAndAnIdleLeaderHasNone() throws IOException {
+    check(false);
+  }
+
+  @Test
+  @Tag("client")
+  void theOldestJedisHasTheSameSpans() throws IOException {
+    check(true);
+  }
+
+  private void check(boolean oldest) throws IOException {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       RedisNode master = group.master();
@@ -85,38 +89,23 @@ class AgentSpansIT {
   }
 
   private List<Span> run(RedisGroup group, boolean oldest) throws IOException {
-    Path output = directory.resolve("output");
-    List<String> command =
-        ChildJvm.commandWith(
-            oldest ? OtherJedis.classPaths().findFirst().orElseThrow() : ChildJvm.classPath(),
-            "-javaagent:" + AGENT,
+    String classPath =
+        oldest ? OtherJedis.classPaths().findFirst().orElseThrow() : ChildJvm.classPath();
+    List<String> arguments =
+        List.of(
             "-Dotel.traces.exporter=logging-otlp",
-            "-Dotel.metrics.exporter=none",
-            "-Dotel.logs.exporter=none");
-    command.add(MultiplexedProgram.class.getName());
-    command.add(
-        Stream.of(group.addresses()).map(NodeAddress::toString).collect(Collectors.joining(",")));
-    command.add(Boolean.toString(!oldest));
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      await()
-          .until(
-              () ->
-                  !process.isAlive() || Files.readString(output).contains(MultiplexedProgram.IDLE));
+            MultiplexedProgram.class.getName(),
+            Stream.of(group.addresses())
+                .map(NodeAddress::toString)
+                .collect(Collectors.joining(",")),
+            Boolean.toString(!oldest));
+    try (AgentJvm jvm = new AgentJvm(directory, classPath, arguments)) {
+      jvm.awaitThat("the program is idle", () -> jvm.output().contains(MultiplexedProgram.IDLE));
       RedisNode replica = group.replicas().get(0);
       long heartbeats = replica.calls("publish");
-      await().until(() -> !process.isAlive() || replica.calls("publish") > heartbeats + 3);
-      await().until(() -> !process.isAlive() || group.master().calls("touch") > 0);
-      process.getOutputStream().close();
-      await().until(() -> !process.isAlive());
-      assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-      return clientSpans(Files.readAllLines(output));
-    } finally {
-      process.destroyForcibly();
+      jvm.awaitThat("the leader sends heartbeats", () -> replica.calls("publish") > heartbeats + 3);
+      jvm.awaitThat("the client touches keys", () -> group.master().calls("touch") > 0);
+      return clientSpans(jvm.finish().lines().toList());
     }
   }
 

@@ -3,24 +3,22 @@ package io.github.jedisfailover.integration.opentelemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OpenTelemetry's own agent with a client, in a process of its own. */
+@Tag("client")
 class OpenTelemetryAgentIT {
-  private static final Path AGENT =
-      Path.of("target", "opentelemetry-agent", "opentelemetry-javaagent.jar");
   private static final String OURS = "io.github.jedisfailover";
   private static final String THEIRS = "io.opentelemetry.jedis-4.0";
 
@@ -68,28 +66,15 @@ class OpenTelemetryAgentIT {
             "jedis.failover.retries");
   }
 
-  private static List<Span> run(String... settings) throws IOException, InterruptedException {
-    assertThat(AGENT).as("copied by the build").exists();
+  private static List<Span> run(String... settings) throws IOException {
     try (RedisServers servers = RedisServers.open()) {
       List<String> command = new ArrayList<>();
-      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(
-          List.of(
-              "-javaagent:" + AGENT, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
-      command.addAll(List.of("-Dotel.traces.exporter=console", "-Dotel.metrics.exporter=none"));
-      command.add("-Dotel.logs.exporter=none");
+      command.addAll(List.of("-Xmx256m", "-Dotel.traces.exporter=console"));
       command.addAll(List.of(settings));
-      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
       command.add(SpansProgram.class.getName());
       Arrays.stream(servers.group(1).addresses()).map(NodeAddress::toString).forEach(command::add);
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-      try {
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).as(output).isZero();
-        return SPAN.matcher(output).results().map(Span::of).toList();
-      } finally {
-        process.destroyForcibly();
+      try (AgentJvm jvm = new AgentJvm(servers.scratch("agent"), ChildJvm.classPath(), command)) {
+        return SPAN.matcher(jvm.finish()).results().map(Span::of).toList();
       }
     }
   }

@@ -14,7 +14,7 @@ import java.util.List;
 /** A JVM that runs an application of {@link BootBuild}. */
 final class BootProcess implements AutoCloseable {
   /** Boot starts slowly beside other tests. */
-  private static final Duration LIMIT = Waits.DEFAULT.multipliedBy(3);
+  private static final Duration LIMIT = Waits.JVM_START;
 
   private final Process process;
   private final Path log;

@@ -78,7 +78,7 @@ final class ShopJvm implements AutoCloseable {
 
   void awaitDone() {
     await()
-        .atMost(Waits.DEFAULT.multipliedBy(3)) // Boot starts several times, beside other tests.
+        .atMost(Waits.JVM_START) // Boot starts several times, beside other tests.
         .until(() -> !process.isAlive() || log().lines().filter("DONE"::equals).count() == sent);
     assertThat(process.isAlive()).as("the application is running").isTrue();
   }
