@@ -2,12 +2,14 @@ package io.github.jedisfailover.injected;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library's threads continue their work after an {@link OutOfMemoryError}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("client")
 class OutOfMemoryIT {
   private final WeavingLoader loader = new WeavingLoader(OutOfMemoryScenarios.points());
 

@@ -13,6 +13,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ForwardedPorts;
 import io.github.jedisfailover.testsupport.NamedGroup;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -21,8 +22,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades clients with node election from a release and rolls them back, under load. Each leader
@@ -43,10 +42,18 @@ class ElectionUpgradeIT {
     assumeTrue(Version.releaseSupports("election"), "the release has no node election");
   }
 
-  @ParameterizedTest(name = "copies {0}")
-  @ValueSource(ints = {0, 1})
+  @Test
+  void bothVersionsLeadInTurn() throws IOException {
+    upgradeAndRollBack(0);
+  }
+
+  @Test
   @Tag("gate")
-  void bothVersionsLeadInTurn(int copies) throws IOException {
+  void bothVersionsLeadInTurnWithCopies() throws IOException {
+    upgradeAndRollBack(1);
+  }
+
+  private void upgradeAndRollBack(int copies) throws IOException {
     try (RedisServers servers = RedisServers.open();
         VersionedClients clients = new VersionedClients(servers, servers.group(2), copies > 0)) {
       leadInTurn(
@@ -129,7 +136,10 @@ class ElectionUpgradeIT {
   private static void leadInTurn(VersionedClients clients, int copies, Runnable failOver)
       throws IOException {
     LoadProcess leader = clients.start(Version.RELEASED);
-    await().until(leader::status, HEALTHY_LEADER::equals);
+    await()
+        .pollInSameThread()
+        .atMost(Waits.JVM_START)
+        .until(leader::status, HEALTHY_LEADER::equals);
     String groupId = ElectionStage.record(clients.group().master()).groupId();
 
     for (Version next : List.of(Version.PRESENT, Version.RELEASED, Version.PRESENT)) {

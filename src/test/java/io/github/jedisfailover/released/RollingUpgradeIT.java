@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades three voters from a release one by one and rolls them back, while clients of both
@@ -61,10 +61,18 @@ class RollingUpgradeIT {
     }
   }
 
-  @ParameterizedTest(name = "copies {0}")
-  @ValueSource(ints = {0, 1})
+  @Test
+  void callsKeepTheirGuaranteesDuringUpgradeAndRollback() throws IOException {
+    upgradeAndRollBack(0);
+  }
+
+  @Test
   @Tag("gate")
-  void callsKeepTheirGuaranteesDuringUpgradeAndRollback(int copies) throws IOException {
+  void callsKeepTheirGuaranteesDuringUpgradeAndRollbackWithCopies() throws IOException {
+    upgradeAndRollBack(1);
+  }
+
+  private void upgradeAndRollBack(int copies) throws IOException {
     startVoters(Version.RELEASED, copies);
     try (VersionedClients clients =
         new VersionedClients(servers, group, copies > 0, voters.addresses())) {

@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.csc.CacheConfig;
@@ -19,6 +20,7 @@ import redis.clients.jedis.csc.CacheConfig;
  * Reads ten times as many keys as the cache holds, in a JVM with a small heap, and compares the
  * heap that the full cache retains with {@code maxBytes}.
  */
+@Tag("client")
 class CacheMemoryIT {
   private static final int MAX_BYTES = 10 << 20;
   private static final int MIB = 1 << 20;

@@ -13,11 +13,13 @@ import io.github.jedisfailover.testing.RedisNode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The log explains each fault in a few lines, to a reader who does not know the library. */
+@Tag("client")
 class LoggedFaultsIT {
   private static final int MOST_LINES = 8;
   private static final List<String> APPS = List.of("app-1", "app-2", "app-3");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.testsupport.ClientCounts;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Observers cost the nodes nothing and follow a switch together; {@code -Dobservers=300}. */
+@Tag("client")
 class ManyObserversIT {
   private static final int OBSERVERS = Integer.getInteger("observers", 30);
   private static final int JVMS = Integer.getInteger("observer.jvms", OBSERVERS > 100 ? 3 : 1);

@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The voters that an observer follows may all be Redis Sentinels. */
+@Tag("client")
 class SentinelObserverIT {
   /** Channels that observers listen to are none of them. */
   private static final String NO_EVENTS =

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * takes ten seconds.
  */
 @Tag("alone") // Its load would disturb other tests.
+@Tag("client")
 class QueueingAdviceIT {
   private static final String ADVICE = "calls keep queueing";
   private static final int CALLERS = 8;

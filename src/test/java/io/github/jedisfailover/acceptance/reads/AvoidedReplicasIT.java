@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Reads avoid a replica that is stalled, has diverged, has a wrong clock, or is hidden. */
+@Tag("client")
 class AvoidedReplicasIT {
   private static final String STALLED = "has applied nothing";
   private static final String DIVERGED = "has rejected a replicated command";

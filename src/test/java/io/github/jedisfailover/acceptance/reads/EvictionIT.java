@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ import redis.clients.jedis.util.PrefixedKeyArgumentPreProcessor;
  * The master's eviction sees the reads that replicas and the client-side cache serve. The servers
  * raise a key's LFU counter by one for each access, so the tests can count the accesses.
  */
+@Tag("client")
 class EvictionIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
 

@@ -31,6 +31,7 @@ import redis.clients.jedis.params.SetParams;
  * noticed an avoided one.
  */
 @Tag("alone")
+@Tag("client")
 class HealthyReplicasIT {
   /** It is longer than the 5 s of a stall, together with the delay of the verdict. */
   private static final Duration WATCH = Duration.ofSeconds(7);

@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An address in {@code nodes} that leads to a Sentinel is named as such, with the remedy. */
+@Tag("client")
 class SentinelsInNodesIT {
   private static final String KIND = "a monitor or Sentinel, not a Redis server";
   private static final String REMEDY = "list them in 'sentinels'";

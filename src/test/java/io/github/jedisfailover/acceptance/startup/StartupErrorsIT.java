@@ -47,6 +47,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 
 /** An ordinary configuration mistake names its cause, at once if waiting cannot help. */
+@Tag("client")
 class StartupErrorsIT {
   /** A client with this timeout can only fail within the default wait if it does not wait. */
   private static final Duration LONG = Duration.ofMinutes(5);

@@ -23,6 +23,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +64,7 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Spring can proxy the library's beans, and everything that uses them still works. */
+@Tag("spring")
 class ProxiedBeansIT {
   private static final Queue<String> ADVISED = new ConcurrentLinkedQueue<>();
   private static final AtomicInteger DATABASE = new AtomicInteger();

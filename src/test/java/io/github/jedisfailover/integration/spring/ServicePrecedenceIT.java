@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import redis.clients.jedis.RedisClient;
  * Checks whether connection details or properties choose the servers. The beans are marked as Boot
  * marks its service connections, and {@link ServiceContainerIT} uses real ones.
  */
+@Tag("spring")
 class ServicePrecedenceIT {
   private static final ApplicationContextRunner BOOT =
       new ApplicationContextRunner()

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import redis.clients.jedis.JedisClientConfig;
 
 /** Session resumption with an SSL bundle, against a server that requires mutual TLS. */
 @NeedsRedis7("ACL rules for subcommands")
+@Tag("spring")
 class SslBundleSessionsIT {
   /** A resumed session keeps the creation time of its full handshake. */
   private final Set<Long> fullHandshakes = ConcurrentHashMap.newKeySet();

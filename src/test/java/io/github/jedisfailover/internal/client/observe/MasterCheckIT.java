@@ -33,6 +33,7 @@ import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 
 /** Health follows the master's rejections, in both directions, without application calls. */
+@Tag("client")
 class MasterCheckIT {
   private static void awaitHealth(RedisFailoverClient client, HealthStatus status, String reason) {
     await()

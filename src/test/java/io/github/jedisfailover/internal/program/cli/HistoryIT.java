@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nodes keep the changes of the master, and {@code status} shows them. */
 @NeedsRedis7("the length of the setting")
+@Tag("programs")
 class HistoryIT {
   private static final String WORD = "jedis-failover-history=";
 

@@ -16,9 +16,11 @@ import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests manual recovery, in which an operator forces a master with {@code settle}. */
+@Tag("programs")
 class SettleIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(2);

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -26,6 +27,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * The log, the health reports of a voter's JVM and of an observer, {@code doctor}, {@code status}
  * and {@code SENTINEL CKQUORUM} report the same problem and the same fix.
  */
+@Tag("programs")
 class StatusAgreementIT {
   private static final String OK =
       "OK 3 usable Sentinels. Quorum and failover authorization can be reached";

@@ -91,8 +91,7 @@ class DataSimulationTest {
   }
 
   private Seeds.Range compareAll(boolean names) {
-    Seeds.Range seeds =
-        Seeds.simulation(ENOUGH, ENOUGH).runInParallel(seed -> compare(seed, names));
+    Seeds.Range seeds = Seeds.simulation(150, ENOUGH).runInParallel(seed -> compare(seed, names));
 
     System.out.printf("simulation of data: %s, %s%n", seeds, totals);
     histories.forEach(

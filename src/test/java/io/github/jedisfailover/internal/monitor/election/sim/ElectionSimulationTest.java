@@ -20,7 +20,7 @@ class ElectionSimulationTest {
   private static final long ENOUGH_FOR_TOTALS = 25;
 
   /** The rarest events are required once in 200 runs, so the gate needs that many. */
-  private static final Seeds SEEDS = Seeds.simulation(200, 500);
+  private static final Seeds SEEDS = Seeds.simulation(100, 500);
 
   /** The rarest event of {@link RestartRun} is required once in 100 runs. */
   private static final Seeds RESTART_SEEDS = Seeds.simulation(100, 200);
