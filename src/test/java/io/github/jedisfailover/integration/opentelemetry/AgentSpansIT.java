@@ -7,6 +7,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OpenTelemetry's agent sees each multiplexed call once, and none of the library's commands. */
+@NeedsRedis7("PEXPIRETIME")
 class AgentSpansIT {
   private static final String EXPORTED = "OtlpJsonLoggingSpanExporter - ";
   private static final int STATUS_ERROR = 2;
@@ -60,30 +62,42 @@ class AgentSpansIT {
       Map<String, List<Span>> traces = spans.stream().collect(Collectors.groupingBy(Span::trace));
       SoftAssertions softly = new SoftAssertions();
       softly.assertThat(traces.get("")).as("outside the program's traces").isNull();
-      for (String trace : List.of("write", "error", "replicated", oldest ? "write" : "template")) {
+      for (String prefix : List.of("", MultiplexedProgram.MARKED)) {
+        for (String trace :
+            List.of("write", "error", "replicated", oldest ? "write" : "template")) {
+          softly
+              .assertThat(traces.get(prefix + trace))
+              .as(prefix + trace)
+              .hasSize(CALLS)
+              .allMatch(s -> s.name().equals("INCR") && s.failed() == trace.equals("error"))
+              .allMatch(s -> s.server().equals(master.address().toString()));
+        }
         softly
-            .assertThat(traces.get(trace))
-            .as(trace)
-            .hasSize(CALLS)
-            .allMatch(s -> s.name().equals("INCR") && s.failed() == trace.equals("error"))
-            .allMatch(s -> s.server().equals(master.address().toString()));
+            .assertThat(traces.get(prefix + "guarded"))
+            .allMatch(s -> s.name().matches("INCR|STRLEN"))
+            .anyMatch(s -> !s.server().equals(master.address().toString()));
+        softly.assertThat(traces.get(prefix + "diverted")).hasSize(1).noneMatch(Span::failed);
+        softly
+            .assertThat(traces.get(prefix + "slow"))
+            .anyMatch(
+                s -> s.name().equals("INCR") && s.millis() > MultiplexedProgram.PAUSE_MILLIS / 10);
       }
       // A read that a replica is too far behind for is sent again, and each attempt has a span.
-      softly.assertThat(traces.get("guarded")).allMatch(s -> s.name().matches("INCR|STRLEN"));
       for (RedisNode node : group.nodes()) {
         softly
-            .assertThat(traces.get("guarded"))
-            .filteredOn(s -> s.name().equals("STRLEN"))
+            .assertThat(spans)
+            .filteredOn(s -> s.trace().endsWith("guarded") && s.name().equals("STRLEN"))
             .filteredOn(s -> s.server().equals(node.address().toString()))
             .hasSize((int) node.calls("strlen"));
       }
-      softly.assertThat(group.replicas()).anyMatch(replica -> replica.calls("strlen") > 0);
-      softly.assertThat(master.calls("get")).as("sent again on the pool").isGreaterThan(1);
-      softly.assertThat(traces.get("diverted")).hasSize(1).noneMatch(Span::failed);
+      softly.assertThat(master.calls("get")).as("both sent again on the pool").isGreaterThan(3);
       softly
-          .assertThat(traces.get("slow"))
-          .anyMatch(
-              s -> s.name().equals("INCR") && s.millis() > MultiplexedProgram.PAUSE_MILLIS / 10);
+          .assertThat(traces.get("pooled"))
+          .extracting(Span::name)
+          .containsExactlyInAnyOrder("INCR", "DECR", "MULTI", "INCRBY", "EXEC");
+      softly.assertThat(traces.get("last")).extracting(Span::name).containsExactly("INCR");
+      softly.assertThat(master.calls("pexpireat")).as("markers").isGreaterThan(CALLS);
+      softly.assertThat(spans).noneMatch(s -> s.name().matches("SET|PEXPIRE.*|DEL"));
       softly.assertAll();
     }
   }
@@ -105,6 +119,9 @@ class AgentSpansIT {
       long heartbeats = replica.calls("publish");
       jvm.awaitThat("the leader sends heartbeats", () -> replica.calls("publish") > heartbeats + 3);
       jvm.awaitThat("the client touches keys", () -> group.master().calls("touch") > 0);
+      jvm.awaitThat(
+          "the idle clients delete their marker keys",
+          () -> List.of().equals(group.master().command("KEYS", "jedis-failover-sent-*")));
       return clientSpans(jvm.finish().lines().toList());
     }
   }

@@ -9,43 +9,74 @@ import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Makes each kind of multiplexed call in a trace of its own, and then stays idle until its input
- * ends. The arguments are the nodes and whether to use Spring.
+ * Makes each kind of multiplexed call in a trace of its own, without and with {@code retryWrites},
+ * and pooled writes with it. It then stays idle until its input ends, and writes once more. The
+ * arguments are the nodes and whether to use Spring.
  */
 public final class MultiplexedProgram {
   static final int CALLS = 20;
   static final int PAUSE_MILLIS = 500;
   static final String IDLE = "The program is idle.";
 
+  /** The prefix of the traces with {@code retryWrites}. */
+  static final String MARKED = "marked ";
+
   /** Without a protocol, the start negotiates one on a connection that agents see. */
-  private static final String SETTINGS =
-      "?election=nodes&sharedConnections=on&copies=1&readFrom=master&protocol=resp2";
+  private static final String SETTINGS = "?election=nodes&copies=1&readFrom=master&protocol=resp2";
 
   private MultiplexedProgram() {}
 
   public static void main(String[] arguments) throws IOException {
-    try (RedisFailoverClient redis =
-        RedisFailoverClient.builder()
-            .uri("redis+failover://" + arguments[0] + SETTINGS)
-            .observeCalls(OpenTelemetryCalls.of(GlobalOpenTelemetry.get()))
-            .build()) {
-      trace("write", CALLS, () -> redis.incr("count"));
-      trace("error", CALLS, () -> incrementText(redis));
-      trace("replicated", CALLS, () -> redis.durable().incr("count"));
-      trace("guarded", CALLS, () -> readAfterWrite(redis));
-      if (Boolean.parseBoolean(arguments[1])) {
-        Template.increment(redis);
-      }
-      trace("slow", 1, () -> incrementDuringPause(redis));
-      trace("diverted", 1, () -> redis.get("large"));
+    boolean spring = Boolean.parseBoolean(arguments[1]);
+    try (RedisFailoverClient plain = open(arguments[0], "&sharedConnections=on");
+        RedisFailoverClient marking = open(arguments[0], "&sharedConnections=on&retryWrites=true");
+        RedisFailoverClient pooled =
+            open(arguments[0], "&sharedConnections=off&retryWrites=true")) {
+      callEachKind(plain, "", spring);
+      callEachKind(marking, MARKED, spring);
+      trace("pooled", 1, () -> writeInEachForm(pooled));
       System.out.println(IDLE);
       System.in.transferTo(OutputStream.nullOutputStream());
+      // This leaves a marker key for close() to delete.
+      trace("last", 1, () -> marking.incr("count"));
+    }
+  }
+
+  private static RedisFailoverClient open(String nodes, String settings) {
+    return RedisFailoverClient.builder()
+        .uri("redis+failover://" + nodes + SETTINGS + settings)
+        .observeCalls(OpenTelemetryCalls.of(GlobalOpenTelemetry.get()))
+        .build();
+  }
+
+  private static void callEachKind(RedisFailoverClient redis, String prefix, boolean spring) {
+    trace(prefix + "write", CALLS, () -> redis.incr("count"));
+    trace(prefix + "error", CALLS, () -> incrementText(redis));
+    trace(prefix + "replicated", CALLS, () -> redis.durable().incr("count"));
+    trace(prefix + "guarded", CALLS, () -> readAfterWrite(redis));
+    if (spring) {
+      Template.increment(redis, prefix);
+    }
+    trace(prefix + "slow", 1, () -> incrementDuringPause(redis));
+    trace(prefix + "diverted", 1, () -> redis.get("large"));
+  }
+
+  private static void writeInEachForm(RedisFailoverClient redis) {
+    redis.incr("count");
+    try (AbstractPipeline pipeline = redis.pipelined()) {
+      pipeline.decr("count");
+    }
+    try (AbstractTransaction transaction = redis.multi()) {
+      transaction.incrBy("count", 2);
+      transaction.exec();
     }
   }
 
@@ -81,11 +112,11 @@ public final class MultiplexedProgram {
 
   /** It is a class of its own, because this Spring Data does not link with older Jedis versions. */
   private static final class Template {
-    static void increment(UnifiedJedis redis) {
+    static void increment(UnifiedJedis redis, String prefix) {
       FailoverConnectionFactory factory = new FailoverConnectionFactory(redis);
       factory.afterPropertiesSet();
       StringRedisTemplate template = new StringRedisTemplate(factory);
-      trace("template", CALLS, () -> template.opsForValue().increment("count"));
+      trace(prefix + "template", CALLS, () -> template.opsForValue().increment("count"));
     }
   }
 }
