@@ -24,6 +24,9 @@ interface Application extends AutoCloseable {
   /** Returns the hits of the client's cache so far, or 0 if it has none. */
   long cacheHits();
 
+  /** Returns how often the client has retried a write that the next master lacked. */
+  long absentRetries();
+
   /** Stops the whole JVM of the application while the action runs. */
   void whilePaused(Runnable action);
 

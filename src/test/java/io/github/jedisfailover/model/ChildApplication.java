@@ -9,7 +9,7 @@ import java.util.List;
  */
 final class ChildApplication implements Application {
   private static final String VIOLATION = "#violation ";
-  private static final String HITS = "#hits ";
+  private static final String COUNT = "#count ";
 
   private final ChildProcess child;
 
@@ -47,9 +47,18 @@ final class ChildApplication implements Application {
 
   @Override
   public long cacheHits() {
-    return child.request("hits").stream()
-        .filter(line -> line.startsWith(HITS))
-        .mapToLong(line -> Long.parseLong(line.substring(HITS.length())))
+    return count("hits");
+  }
+
+  @Override
+  public long absentRetries() {
+    return count("retries");
+  }
+
+  private long count(String request) {
+    return child.request(request).stream()
+        .filter(line -> line.startsWith(COUNT))
+        .mapToLong(line -> Long.parseLong(line.substring(COUNT.length())))
         .sum();
   }
 
@@ -84,7 +93,8 @@ final class ChildApplication implements Application {
               scenario.phases().get(Integer.parseInt(words[1])), NodeAddress.parse(words[2]));
       case "steps" -> application.awaitSteps(Integer.parseInt(words[1]));
       case "end" -> application.end();
-      case "hits" -> System.out.println(HITS + application.cacheHits());
+      case "hits" -> System.out.println(COUNT + application.cacheHits());
+      case "retries" -> System.out.println(COUNT + application.absentRetries());
       case "audit" ->
           application
               .audit(NodeAddress.parse(words[1]))

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.TestFactory;
  * client keeps its guarantees.
  *
  * <ul>
- *   <li>By default a fixed set of seeds runs, which takes about three minutes. {@code
- *       -Dmodel.first=N} alone omits those below N. The gate runs only four of them.
+ *   <li>By default a fixed set of seeds runs, which takes about four minutes. {@code
+ *       -Dmodel.first=N} alone omits those below N. The gate runs only five of them.
  *   <li>{@code -Dseeds.start=N -Dseeds.seconds=S} runs new seeds of each range in turn, and at
  *       least one of each.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>A third of the seeds in each range use the preset {@code standard}, with {@link
  *       Substitutes} in their programs and a multiplexed slow read. {@code -Dmodel.preset=true}
  *       leaves out the other new seeds.
+ *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. {@code
+ *       -Dmodel.retryWrites=true} leaves out the other new seeds.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
  */
@@ -51,23 +54,22 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("random")
 @Tag("virtual")
 class ClientModelIT {
-  /**
-   * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
-   * node election that is closed as the master crashes. Two use the cache, and those from 4000000
-   * on add trials. Seed 5192386 has concurrent slow reads under {@code within} after a fast run,
-   * and a stall with every style of write. Those from 6000000 on interrupt durable writes of every
-   * client type. Most of them have found a fault. Any change to the order of the draws gives them
-   * other scenarios, so check what they cover after such a change.
-   */
-  private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000006,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
-          + ",6000002,6000003,6000010,6000016,6000045";
-
-  /** One seed each with voters, the preset, node election, and interrupts of platform threads. */
-  private static final String GATE_ROUND = "12,1000006,1000011,6000016";
-
   private static final int RANGES = 7;
   private static final long RANGE_SIZE = 1_000_000;
+
+  /** A single failover may find no write in flight, or outlast {@code callTimeout}. */
+  private static final int ENOUGH_FOR_A_RETRY = 8;
+
+  private long chancesToRetry;
+  private long absentRetries;
+
+  @AfterEach
+  void writesWereRetried() {
+    String totals =
+        absentRetries + " absent retries in " + chancesToRetry + " failovers under load";
+    System.out.println(totals);
+    assertTrue(absentRetries > 0 || chancesToRetry < ENOUGH_FOR_A_RETRY, totals);
+  }
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {
@@ -76,7 +78,7 @@ class ClientModelIT {
             seed ->
                 dynamicTest(
                     "seed " + seed,
-                    () -> Seeds.runOne(seed, "-Dmodel.seed=" + seed, ClientModelIT::replay)));
+                    () -> Seeds.runOne(seed, "-Dmodel.seed=" + seed, this::replay)));
   }
 
   /** The stream is lazy, so a limit on its time includes the runs of the seeds. */
@@ -95,9 +97,7 @@ class ClientModelIT {
     return Seeds.longRun()
         .map(run -> run.seeds(RANGES).map(ClientModelIT::spread).filter(ClientModelIT::canRun))
         .orElseGet(
-            () ->
-                parse(Seeds.tier() == Seeds.Tier.GATE ? GATE_ROUND : SHORT_ROUND)
-                    .filter(seed -> seed >= first.orElse(0)));
+            () -> parse(FixedSeeds.of(Seeds.tier())).filter(seed -> seed >= first.orElse(0)));
   }
 
   private static LongStream parse(String seeds) {
@@ -115,16 +115,19 @@ class ClientModelIT {
     return range * RANGE_SIZE + number / RANGES * (platformOnly ? 4 : 1) % RANGE_SIZE;
   }
 
-  private static void replay(long seed) {
+  private void replay(long seed) {
     Scenario scenario = Scenario.draw(seed);
     assumeTrue(missing(scenario).isEmpty(), () -> missing(scenario));
     ScenarioRun run = runAndPrint(scenario);
+    chancesToRetry += scenario.chancesToRetry();
+    absentRetries += run.absentRetries();
     assertTrue(run.passed(), run::report);
   }
 
   private static boolean canRun(long seed) {
     Scenario scenario = Scenario.draw(seed);
-    if (Boolean.getBoolean("model.preset") && !scenario.setup().preset()) {
+    if (Boolean.getBoolean("model.preset") && !scenario.setup().preset()
+        || Boolean.getBoolean("model.retryWrites") && !scenario.setup().retryWrites()) {
       return false;
     }
     String missing = missing(scenario);

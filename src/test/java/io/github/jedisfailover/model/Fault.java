@@ -35,6 +35,10 @@ enum Fault {
     return this == PARTITION_MASTER || this == PARTITION_UNTIL_FAILOVER;
   }
 
+  boolean causesFailover() {
+    return this == KILL_MASTER || this == FREEZE_UNTIL_FAILOVER || this == PARTITION_UNTIL_FAILOVER;
+  }
+
   /** Whether a master is demoted or replaced, which also affects idle connections. */
   boolean changesRoles() {
     return this == SWITCHOVER

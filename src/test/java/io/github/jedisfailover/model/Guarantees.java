@@ -46,7 +46,7 @@ record Guarantees(Setup setup, Phase phase) {
   boolean mayRepeat(Observation observation) {
     Command command = observation.command();
     Step.Form form = observation.step().form();
-    return setup.retriesWrites()
+    return setup.retriesUnknown()
         && setup.client() != Setup.ClientType.JEDIS_POOL
         && (form == Step.Form.SINGLE || form == Step.Form.PIPELINE)
         && !isCalm()

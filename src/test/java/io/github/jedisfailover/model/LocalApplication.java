@@ -1,10 +1,12 @@
 package io.github.jedisfailover.model;
 
+import io.github.jedisfailover.testsupport.AbsentRetries;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -18,12 +20,22 @@ final class LocalApplication implements Application {
   private final CacheAudit cacheAudit;
   private final Violations violations = new Violations();
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
+  private final LongAdder absentRetries = new LongAdder();
   private PhaseModel model;
   private Optional<Thread> interrupter = Optional.empty();
 
   LocalApplication(Scenario scenario, Endpoints endpoints) {
     this.scenario = scenario;
-    client = Client.open(scenario.setup(), endpoints, cache);
+    client =
+        Client.open(
+            scenario.setup(),
+            endpoints,
+            cache,
+            builder -> {
+              if (scenario.setup().retryWrites()) {
+                builder.metrics(new AbsentRetries(absentRetries::increment));
+              }
+            });
     cacheAudit = new CacheAudit(scenario.setup(), cache);
     stalls = new Stalls(endpoints.nodes());
     deliveries = new Deliveries(endpoints.nodes());
@@ -111,6 +123,11 @@ final class LocalApplication implements Application {
   @Override
   public long cacheHits() {
     return client.cacheHits().getAsLong();
+  }
+
+  @Override
+  public long absentRetries() {
+    return absentRetries.sum();
   }
 
   @Override

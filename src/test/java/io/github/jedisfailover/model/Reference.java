@@ -37,7 +37,8 @@ final class Reference {
           worker.history().forEach(result -> reference.replay(result, plain, session));
         }
       }
-      reference.compareData(data, Snapshot.of(address));
+      reference.compareData(
+          setup.retryWrites() ? data.withoutMarkerKeys() : data, Snapshot.of(address));
     }
   }
 

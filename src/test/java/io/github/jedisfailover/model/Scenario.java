@@ -126,6 +126,17 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
     return phases.stream().map(Phase::fault).toList();
   }
 
+  /** Counts the failovers under load in which only {@code retryWrites} can retry a sent write. */
+  long chancesToRetry() {
+    boolean applies =
+        setup.retryWrites()
+            && !setup.retriesUnknown()
+            && setup.client() != Setup.ClientType.JEDIS_POOL;
+    return applies
+        ? phases.stream().filter(p -> !p.whileIdle() && p.fault().causesFailover()).count()
+        : 0;
+  }
+
   boolean hasPartitions() {
     return faults().stream().anyMatch(Fault::isPartition);
   }

@@ -17,6 +17,7 @@ final class ScenarioRun {
   private final Set<Violation.Kind> kinds = EnumSet.noneOf(Violation.Kind.class);
   private Object stage = "the start";
   private long cacheHits;
+  private long absentRetries;
   private final List<Long> trialMillis = new ArrayList<>();
 
   private ScenarioRun(Scenario scenario) {
@@ -47,6 +48,7 @@ final class ScenarioRun {
         stage = phase;
         run(deployment, application, phase).forEach(this::add);
       }
+      absentRetries = application.absentRetries();
     }
     if (scenario.setup().cache().isPresent() && cacheHits == 0) {
       stage = "all phases";
@@ -125,6 +127,10 @@ final class ScenarioRun {
     kinds.add(violation.kind());
   }
 
+  long absentRetries() {
+    return absentRetries;
+  }
+
   boolean passed() {
     return kinds.isEmpty();
   }
@@ -137,6 +143,7 @@ final class ScenarioRun {
         + " through "
         + scenario.faults()
         + (scenario.setup().cache().isPresent() ? " and " + cacheHits + " cache hits" : "")
+        + (scenario.setup().retryWrites() ? " and " + absentRetries + " absent retries" : "")
         + (scenario.trials().isEmpty() ? "" : " and trials of " + trialMillis + " ms")
         + " on "
         + scenario.threads()

@@ -24,7 +24,8 @@ import redis.clients.jedis.RedisProtocol;
  * Deployment}.
  *
  * @param preset whether {@link Preset#STANDARD} is set, and selects {@code shared}
- * @param retriesWrites whether the client opts in to retrying writes with an unknown outcome
+ * @param retriesUnknown whether the client opts in to retrying writes with an unknown outcome
+ * @param retryWrites whether the client retries writes that the next master provably lacks
  * @param childJvm whether the client runs in a separate JVM, which can be paused
  */
 record Setup(
@@ -35,7 +36,8 @@ record Setup(
     boolean preset,
     Consistency consistency,
     ReadFrom readFrom,
-    boolean retriesWrites,
+    boolean retriesUnknown,
+    boolean retryWrites,
     RedisProtocol protocol,
     Discovery discovery,
     boolean childJvm,
@@ -54,6 +56,9 @@ record Setup(
           "64mb",
           "--io-threads",
           System.getProperty("model.ioThreads", "1"));
+
+  /** Only with this timeout does {@code retryWrites} let a sent write outlast a stall. */
+  private static final Duration DEFAULT_SOCKET_TIMEOUT = Duration.ofSeconds(2);
 
   /** The faults that a scenario may contain. */
   enum Conditions {
@@ -102,7 +107,7 @@ record Setup(
     ReadFrom readFrom =
         draw.oneOf(
             ReadFrom.REPLICA_PREFERRED, ReadFrom.REPLICA_PREFERRED, ReadFrom.ANY, ReadFrom.MASTER);
-    boolean retriesWrites = draw.percent(25);
+    boolean retriesUnknown = draw.percent(25);
     RedisProtocol protocol = draw.oneOf(RedisProtocol.RESP2, RedisProtocol.RESP3);
     Discovery discovery =
         nodeElection
@@ -110,6 +115,10 @@ record Setup(
             : draw.oneOf(Discovery.EMBEDDED_VOTER, Discovery.OBSERVER, Discovery.SENTINEL_PROTOCOL);
     boolean childJvm = draw.percent(20) && hasFaults(conditions);
     int threads = draw.between(3, 6);
+    Draw marking = new Draw(seed, 18);
+    boolean retryWrites = marking.percent(50) && !FixedSeeds.isWithoutRetryWrites(seed);
+    Duration shortTimeout =
+        retryWrites && marking.percent(50) ? DEFAULT_SOCKET_TIMEOUT : Duration.ofMillis(700);
     return new Setup(
         conditions,
         client,
@@ -120,14 +129,15 @@ record Setup(
         // A borrowed Jedis is one connection, so a pool that is used for writes has to use the
         // master.
         client == ClientType.JEDIS_POOL ? ReadFrom.MASTER : readFrom,
-        retriesWrites,
+        retriesUnknown,
+        retryWrites,
         protocol,
         childJvm && discovery == Discovery.EMBEDDED_VOTER ? Discovery.OBSERVER : discovery,
         childJvm,
         threads,
         // A thread needs a second connection to publish while it is subscribed.
         2 * threads + 2,
-        Duration.ofMillis(hasFaults(conditions) ? 700 : 10_000),
+        hasFaults(conditions) ? shortTimeout : Duration.ofSeconds(10),
         Optional.empty());
   }
 
@@ -146,7 +156,8 @@ record Setup(
         preset,
         consistency,
         readFrom,
-        retriesWrites,
+        retriesUnknown,
+        retryWrites,
         protocol,
         discovery,
         false,
@@ -167,6 +178,7 @@ record Setup(
         consistency,
         readFrom,
         false,
+        retryWrites,
         protocol,
         discovery,
         childJvm,
@@ -190,7 +202,8 @@ record Setup(
         readFrom.equals(ReadFrom.MASTER)
             ? draw.oneOf(ReadFrom.MASTER_PREFERRED, ReadFrom.REPLICA_PREFERRED)
             : readFrom,
-        retriesWrites,
+        retriesUnknown,
+        retryWrites,
         protocol,
         discovery,
         childJvm,
@@ -210,7 +223,8 @@ record Setup(
 
   /** Timeouts are short where faults should exceed them, and long where no call may fail. */
   Duration callTimeout() {
-    return Duration.ofSeconds(hasFaults() ? 2 : 20);
+    int withFaults = DEFAULT_SOCKET_TIMEOUT.equals(socketTimeout) ? 4 : 2;
+    return Duration.ofSeconds(hasFaults() ? withFaults : 20);
   }
 
   /** Subscribers must leave one connection of the pool free, because they also publish. */
@@ -253,6 +267,7 @@ record Setup(
         .callTimeout(callTimeout())
         .copyTimeout(socketTimeout())
         .durability(durability)
+        .retryWrites(retryWrites)
         .consistency(consistency)
         .readFrom(readFrom);
     if (preset) {
@@ -262,7 +277,7 @@ record Setup(
     }
     cache.ifPresent(
         c -> builder.cacheConfig(c.config()).cacheLimits(c.limits()).observeCalls(probe));
-    if (retriesWrites) {
+    if (retriesUnknown) {
       builder.retry(
           RetryPolicy.DEFAULT.repeating(
               SideEffect.LAST_WRITE_WINS,

@@ -33,6 +33,11 @@ record Snapshot(Map<String, Entry> entries) {
       return all
       """;
 
+  private static final Entry MARKER = new Entry("string", "expires", List.of(""));
+
+  /** An idle client can delete its marker key between the scan and the read. */
+  private static final Entry DELETED = new Entry("none", "persists", List.of());
+
   /** One key. The content of a hash or sorted set alternates between names and values. */
   record Entry(String type, String expiry, List<String> content) {}
 
@@ -53,6 +58,18 @@ record Snapshot(Map<String, Entry> entries) {
       } while (!cursor.equals(ScanParams.SCAN_POINTER_START));
     }
     return new Snapshot(entries);
+  }
+
+  /** Leaves out the keys that have the name, the value and the expiry of a marker key. */
+  Snapshot withoutMarkerKeys() {
+    Map<String, Entry> others = new HashMap<>(entries);
+    others
+        .entrySet()
+        .removeIf(
+            e ->
+                e.getKey().matches("jedis-failover-sent-[^:]+")
+                    && (MARKER.equals(e.getValue()) || DELETED.equals(e.getValue())));
+    return new Snapshot(others);
   }
 
   /** Returns the elements of a list, or the single value of a modelled key of another type. */

@@ -13,7 +13,7 @@ import java.util.function.DoubleSupplier;
 /**
  * An application without a voter that writes and reads until its standard input is closed, and then
  * prints the outcomes of its calls. It uses only the API of the first release, except for durable
- * writes and node election.
+ * writes, node election and {@code retryWrites}.
  */
 public final class LoadMain {
   static final int WRITERS = 4;
@@ -28,6 +28,9 @@ public final class LoadMain {
 
   /** Starts the output line that answers each byte on standard input. */
   static final String STATUS = "status ";
+
+  /** The system property that enables {@code retryWrites}. */
+  static final String RETRY_WRITES = "upgrade.retryWrites";
 
   private LoadMain() {}
 
@@ -47,6 +50,9 @@ public final class LoadMain {
           .metrics(gauge);
     } else {
       builder.monitor(MonitorConfig.builder().voters(args[1].split(",")).build());
+    }
+    if (Boolean.getBoolean(RETRY_WRITES)) {
+      builder.retryWrites(true);
     }
     try (RedisFailoverClient client = builder.build()) {
       Workload writes =

@@ -23,6 +23,11 @@ enum Version {
     return !RELEASED_CLASSES.isEmpty();
   }
 
+  /** With {@code -Dupgrade.retryWrites=true}, the present version's clients have that setting. */
+  boolean retriesWrites() {
+    return this == PRESENT && Boolean.getBoolean(LoadMain.RETRY_WRITES);
+  }
+
   Version other() {
     return this == PRESENT ? RELEASED : PRESENT;
   }

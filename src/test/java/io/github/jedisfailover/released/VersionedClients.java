@@ -98,6 +98,9 @@ final class VersionedClients implements AutoCloseable {
     System.out.printf("[rolling] The master has %d writes%n", written.size());
     Set<?> distinct = new HashSet<>(written);
     assertThat(distinct).as("distinct writes").hasSameSizeAs(written);
+    if (Version.PRESENT.retriesWrites()) {
+      assertThat(group().nodes()).as("markers").anyMatch(node -> node.calls("pexpireat") > 0);
+    }
     if (durable) {
       assertThat(acknowledged).as("acknowledged durable writes").isNotEmpty();
       assertThat(acknowledged.stream().filter(value -> !distinct.contains(value)))

@@ -36,7 +36,9 @@ public final class Seeds {
       List.of(
           "simulation.scene",
           "fuzz.clients",
+          "chaos.durability",
           "chaos.preset",
+          "chaos.retryWrites",
           "chaos.seed",
           "chaos.server",
           "chaos.unreachableAfter",

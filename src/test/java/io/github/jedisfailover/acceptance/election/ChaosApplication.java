@@ -10,10 +10,13 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.AbsentRetries;
 import io.github.jedisfailover.testsupport.ServingJvm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,14 +24,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * The program of each JVM in {@link ElectionChaosIT}. It makes paced {@code replicated} writes,
- * prints the outcome of each one, and answers any request with its {@link Status}.
+ * The program of each JVM in {@link ElectionChaosIT}. It makes paced writes, prints the outcome of
+ * each one, and answers any request with its {@link Status}.
  */
 final class ChaosApplication {
   /** Empty if the setting is not used. */
   static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
 
   static final boolean PRESET = Boolean.getBoolean("chaos.preset");
+  static final boolean RETRY_WRITES = Boolean.getBoolean("chaos.retryWrites");
+  static final Durability DURABILITY =
+      Durability.valueOf(
+          System.getProperty("chaos.durability", "replicated").toUpperCase(Locale.ROOT));
+
+  /** The line that is printed for each retry of a write that the new master lacked. */
+  static final String ABSENT = "absent";
 
   private static final String SCRIPT = "return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))";
   private static final int WRITERS = 2;
@@ -64,8 +74,13 @@ final class ChaosApplication {
             .clientName(name)
             .nodes(nodes)
             .settings(failoverSettings())
-            .copies(1)
-            .durability(Durability.REPLICATED)
+            .copies(DURABILITY == Durability.REPLICATED ? 1 : 0)
+            .durability(DURABILITY)
+            .retryWrites(RETRY_WRITES)
+            .metrics(
+                RETRY_WRITES
+                    ? new AbsentRetries(() -> System.out.println(ABSENT))
+                    : FailoverMetrics.NONE)
             .callTimeout(Duration.ofSeconds(5))
             .startTimeout(Duration.ofMinutes(5))
             .jmx(false)

@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.election;
 
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Command;
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,11 +16,13 @@ import redis.clients.jedis.Response;
 
 /**
  * Compares the outcomes of writes with the data on a node. The writers may continue meanwhile, so a
- * write without a known outcome may be there once or not at all.
+ * write without a known outcome may be there once or not at all. Below {@code replicated}, so may
+ * an acknowledged one.
  */
 final class ChaosAudit {
   private static final long NO_EXPIRY = -1;
   private static final int TIMEOUT_MILLIS = 10_000;
+  private static final boolean DURABLE = ChaosApplication.DURABILITY == Durability.REPLICATED;
 
   private ChaosAudit() {}
 
@@ -58,7 +61,7 @@ final class ChaosAudit {
         .forEach(element -> violations.add("doubled: " + element + " in " + writes.get(0).key()));
     for (ChaosWrite write : writes) {
       boolean present = elements.contains(Long.toString(write.turn()));
-      if (write.isAcknowledged() && !present) {
+      if (DURABLE && write.isAcknowledged() && !present) {
         violations.add("lost: " + write);
       } else if (write.outcome() == Outcome.NOT_APPLIED && present) {
         violations.add("applied although refused: " + write);
@@ -72,6 +75,10 @@ final class ChaosAudit {
     String problem = "";
     if (value != null && !"1".equals(value)) {
       problem = "doubled";
+    } else if (!DURABLE && !creates) {
+      // A failover can lose the key or its removal, so only an expiry proves an effect.
+      problem =
+          write.outcome() == Outcome.NOT_APPLIED && ttl >= 0 ? "applied although refused" : "";
     } else if (write.isAcknowledged() && !"1".equals(write.detail())) {
       problem = creates ? "doubled" : "doubled, or the key was lost";
     } else if (write.isAcknowledged() && !creates) {

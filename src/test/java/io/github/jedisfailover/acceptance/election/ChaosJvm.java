@@ -22,6 +22,7 @@ final class ChaosJvm implements AutoCloseable {
   private final Path logs;
   private final Consumer<ChaosWrite> writes;
   private final AtomicLong acknowledgedBegin = new AtomicLong(System.nanoTime());
+  private final AtomicLong absentRetries = new AtomicLong();
   private ServingJvm jvm;
   private int starts;
   private boolean killed = true;
@@ -54,6 +55,8 @@ final class ChaosJvm implements AutoCloseable {
     launcher.addAll(
         ServingJvm.java(
             "-Dha.log=" + System.getProperty("ha.log", "INFO"),
+            "-Dchaos.durability=" + ChaosApplication.DURABILITY.name(),
+            "-Dchaos.retryWrites=" + ChaosApplication.RETRY_WRITES,
             "-Dchaos.preset=" + ChaosApplication.PRESET,
             "-Dchaos.unreachableAfter=" + ChaosApplication.UNREACHABLE_AFTER));
     List<String> arguments = List.of(toString(), nodes);
@@ -63,6 +66,10 @@ final class ChaosJvm implements AutoCloseable {
   }
 
   private void note(String line) {
+    if (ChaosApplication.ABSENT.equals(line)) {
+      absentRetries.incrementAndGet();
+      return;
+    }
     ChaosWrite write = ChaosWrite.parse(line);
     writes.accept(write);
     if (write.isAcknowledged()) {
@@ -86,6 +93,10 @@ final class ChaosJvm implements AutoCloseable {
 
   int groupId() {
     return groupId.orElseThrow();
+  }
+
+  long absentRetries() {
+    return absentRetries.get();
   }
 
   int starts() {

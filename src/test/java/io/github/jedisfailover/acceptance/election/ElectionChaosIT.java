@@ -40,11 +40,18 @@ import redis.clients.jedis.exceptions.JedisException;
  * -Dchaos.unreachableAfter=3s} adds that setting, and raises {@code downAfter} from 1 s to 10 s.
  * {@code -Dchaos.preset=true} does the same through the preset {@code standard}, and sends two
  * thirds of the {@code RPUSH} and {@code INCR} commands in scripts.
+ *
+ * <p>{@code -Dchaos.retryWrites=true} adds that setting, and a long run must then retry a write.
+ * With {@code -Dchaos.durability=async}, writes may be lost, but none may be applied twice or
+ * despite a refusal.
  */
 @Tag("random")
 class ElectionChaosIT {
   private static final long SEED = Seeds.option("chaos.seed", 0).orElse(8);
   private static final boolean CARRIED = "6.2".equals(System.getProperty("chaos.server"));
+
+  /** The writes are paced, so a crash often finds none in flight. */
+  private static final int ENOUGH_FOR_A_RETRY = 30;
 
   /** Three new JVMs can take a minute to start on an overloaded machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -77,7 +84,16 @@ class ElectionChaosIT {
     settled = recover();
     Seeds.Range rounds = Seeds.chaos(2).run(this::playAndAudit);
     rounds.check(count -> audit("all rounds", settled));
+    if (ChaosApplication.RETRY_WRITES && !CARRIED) {
+      rounds.checkFrom(
+          ENOUGH_FOR_A_RETRY,
+          count -> assertThat(absentRetries()).as("absent retries").isPositive());
+    }
     return rounds;
+  }
+
+  private long absentRetries() {
+    return stage.jvms().stream().mapToLong(ChaosJvm::absentRetries).sum();
   }
 
   private void playAndAudit(long number) throws InterruptedException {
@@ -163,13 +179,14 @@ class ElectionChaosIT {
             .collect(
                 Collectors.groupingBy(ChaosWrite::outcome, TreeMap::new, Collectors.counting()));
     System.out.printf(
-        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s%n",
+        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s, %d absent retries%n",
         server.serverName(),
         server.version(),
         rounds,
         stage.canPartition() ? "with" : "without",
         stage.jvms().stream().mapToInt(ChaosJvm::starts).sum(),
         stage.jvms().get(0).status().epoch(),
-        outcomes);
+        outcomes,
+        absentRetries());
   }
 }
