@@ -75,6 +75,8 @@ class MatrixIT {
               "acceptance.durability.DurableWritesIT",
               "acceptance.durability.DurableQueueIT",
               "acceptance.safety.AtMostOnceIT",
+              "acceptance.retries.RetryVerdictsIT",
+              "acceptance.retries.MarkerKeyIT",
               "acceptance.writes.SingleWaitIT",
               "acceptance.writes.WritePathsIT",
               "acceptance.calls.OwnRepliesIT",
