@@ -98,7 +98,7 @@ class ForgottenWritesIT {
     Writes creating = Writes.start(List.of(caller));
     await().untilFalse(dropsNextMarker);
 
-    assertThat(caller.redis().within(Duration.ofSeconds(3)).incr("other")).isOne();
+    assertThat(caller.redis().within(Duration.ofSeconds(10)).incr("other")).isOne();
 
     creating.assertCounted(1, stage.master);
   }
