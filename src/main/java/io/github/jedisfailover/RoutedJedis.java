@@ -126,7 +126,8 @@ public abstract class RoutedJedis extends CommonJedis {
    * retryWrites} proves that the new master lacks the transaction, or if a watched key was changed
    * by somebody else: until {@code callTimeout} or the retry policy's {@code maxAttempts}. It must
    * therefore have no effects but those of the transaction. It is not called again after a command
-   * that writes before {@code multi()}. What it throws discards the transaction and is passed on.
+   * that writes before {@code multi()}, or after its own {@code exec()} of writes. These writes
+   * remain if the call then throws. What it throws discards the transaction and is passed on.
    *
    * @param body queues the commands; what it returns is asked for the result after {@code EXEC}; a
    *     {@code Response} is such a supplier, {@code null} stands for no result

@@ -10,9 +10,11 @@
  *   <li>{@code observers}: a client without a monitor of its own finds the master.
  *   <li>{@code pools}: pooled and shared connections stay clean and bounded.
  *   <li>{@code reads}: replicas serve only the reads that they may serve.
+ *   <li>{@code retries}: with {@code retryWrites}, a write that the new master lacks runs once.
  *   <li>{@code safety}: no data is destroyed, and no write is applied twice.
  *   <li>{@code samples}: the samples and the site work as documented.
  *   <li>{@code security}: TLS, passwords and restricted users work through failovers.
+ *   <li>{@code stalls}: a stall or a closed connection delays a write instead of failing it.
  *   <li>{@code startup}: a client starts or says why it cannot, and leaves nothing behind.
  * </ul>
  *

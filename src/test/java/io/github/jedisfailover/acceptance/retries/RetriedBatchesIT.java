@@ -179,6 +179,17 @@ class RetriedBatchesIT {
     stage.assertUnknown(call, 1);
   }
 
+  @Test
+  void anInterruptDoesNotKeepAnAbsentSpringCommitFromItsRetry() throws Exception {
+    stage.openWarm(SPRING_TRANSACTION);
+    stage.stopReplication();
+    Future<Long> call = stage.writeUnanswered();
+    stage.crash(call);
+    stage.callers().interrupt(call);
+    stage.replaceMaster();
+    stage.assertRetriedOnce(call);
+  }
+
   private static List<Object> push(FailoverPipeline pipeline, String... elements) {
     for (String element : elements) {
       pipeline.rpush(KEY, element);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -25,6 +26,7 @@ import redis.clients.jedis.Protocol;
 
 /** With {@code retryWrites}, a sent write gets its reply after a stall, and is applied once. */
 @NeedsRedis7("PEXPIRETIME")
+@Tag("client")
 class StalledWritesIT {
   @Test
   void writesOutlastAFrozenMaster() {

@@ -146,6 +146,7 @@ public final class Transactions {
     long start = context.clock().nanos();
     boolean interrupted = false;
     WriteRecovery recovery = new WriteRecovery(context);
+    recovery.deferInterrupts();
     try (RetryState state = retryState(start)) {
       while (true) {
         interrupted |= InterruptFlag.putAside();

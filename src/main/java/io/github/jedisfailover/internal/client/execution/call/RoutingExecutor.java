@@ -140,7 +140,7 @@ public final class RoutingExecutor implements CommandExecutor {
           command = context.scripts().healed(command, e); // the node ran nothing
           if (command == null) {
             if (recovery != null) {
-              recovery.expectText(asked.getArguments(), start);
+              recovery.expectText(asked.getArguments());
             }
             throw e;
           }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.LostAttempts;
@@ -51,6 +52,7 @@ public final class WriteRecovery {
   private int unanswered;
   private boolean newlyAbsent;
   private boolean retrying;
+  private boolean defersInterrupts;
 
   public WriteRecovery(CallContext context) {
     this.context = context;
@@ -83,12 +85,15 @@ public final class WriteRecovery {
   }
 
   /** Ends a call with {@code NOSCRIPT}, after which the application may send the script's text. */
-  void expectText(CommandArguments command, long start) {
+  void expectText(CommandArguments command) {
     if (absent != null) {
       context
           .scripts()
           .resent()
-          .expect(ScriptMemory.digestIn(command), this, Deadline.sendBy(context.config(), start));
+          .expect(
+              ScriptMemory.digestIn(command),
+              this,
+              Deadline.sendBy(context.config(), context.clock().nanos()));
     }
   }
 
@@ -120,11 +125,11 @@ public final class WriteRecovery {
    * @param rounds the call's rounds, in which the failure has been counted
    */
   public WriteOutcome outcomeOf(@Nullable DurableWrite write, CandidateRounds rounds) {
-    Marker sent = protection.marker();
-    protection.reset();
-    unanswered++;
-    Marker marker =
-        sent == null || sent.wasRefused() || unanswered >= MOST_UNANSWERED ? null : sent;
+    return outcomeOf(write, takeMarker(), rounds);
+  }
+
+  private WriteOutcome outcomeOf(
+      @Nullable DurableWrite write, @Nullable Marker marker, CandidateRounds rounds) {
     try {
       return marker != null || write != null && write.sent().hasOffset()
           ? askMasters(rounds, write, marker)
@@ -141,22 +146,50 @@ public final class WriteRecovery {
 
   /** Looks up the outcome of a transaction within the given time. */
   public WriteOutcome outcomeOf(@Nullable DurableWrite write, String callName, long leftNanos) {
-    long timeout = context.config().callTimeout().toNanos();
-    CandidateRounds rounds =
-        new CandidateRounds(
-            context,
-            new CallRetry(context),
-            CommandIntent.MASTER_ONLY,
-            0,
-            context.routes().table(),
-            context.clock().nanos() + leftNanos - timeout,
-            null,
-            () -> callName);
+    long start = context.clock().nanos() + leftNanos - context.config().callTimeout().toNanos();
+    Marker marker = takeMarker();
+    boolean interrupted = false;
     try {
-      return outcomeOf(write, rounds);
+      while (true) {
+        CandidateRounds rounds = masterRounds(start, callName);
+        try {
+          WriteOutcome outcome = outcomeOf(write, marker, rounds);
+          if (outcome != WriteOutcome.UNKNOWN || !defersInterrupts || !InterruptFlag.putAside()) {
+            return outcome;
+          }
+          interrupted = true;
+        } finally {
+          rounds.end();
+        }
+      }
     } finally {
-      rounds.end();
+      InterruptFlag.restore(interrupted);
     }
+  }
+
+  /** Lets a transaction wait for its outcome despite an interrupt. The flag stays set. */
+  public void deferInterrupts() {
+    defersInterrupts = true;
+  }
+
+  private CandidateRounds masterRounds(long start, String callName) {
+    return new CandidateRounds(
+        context,
+        new CallRetry(context),
+        CommandIntent.MASTER_ONLY,
+        0,
+        context.routes().table(),
+        start,
+        null,
+        () -> callName);
+  }
+
+  /** Counts an unanswered attempt, and returns its marker if that can permit a retry. */
+  private @Nullable Marker takeMarker() {
+    Marker sent = protection.marker();
+    protection.reset();
+    unanswered++;
+    return sent == null || sent.wasRefused() || unanswered >= MOST_UNANSWERED ? null : sent;
   }
 
   /**

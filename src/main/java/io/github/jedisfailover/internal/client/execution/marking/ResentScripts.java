@@ -19,7 +19,7 @@ public final class ResentScripts<T> {
 
   private final Map<Thread, Expected<T>> expected = new ConcurrentHashMap<>();
 
-  /** Keeps the attempts for this thread's next write, until the deadline of their call. */
+  /** Keeps the attempts for this thread's next write, but not beyond the deadline. */
   public void expect(String digest, T attempts, long deadline) {
     expected.put(Thread.currentThread(), new Expected<>(digest, attempts, deadline));
   }
