@@ -142,9 +142,12 @@ final class Bystander implements AutoCloseable {
     }
   }
 
+  /** With {@code retryWrites}, a pause holds a write behind its marker, {@code PEXPIREAT}. */
   boolean seesBlockedCall() {
     return connections(master).stream()
-        .anyMatch(line -> line.matches(".* flags=\\w*b.* cmd=(incrby|rpush|eval|exec|wait) .*"));
+        .anyMatch(
+            line ->
+                line.matches(".* flags=\\w*b.* cmd=(incrby|rpush|eval|exec|wait|pexpireat) .*"));
   }
 
   /** Returns the clients' connections, each as its node and its ID. */
