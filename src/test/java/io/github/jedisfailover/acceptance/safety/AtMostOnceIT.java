@@ -153,15 +153,20 @@ class AtMostOnceIT {
   void aMessageThatADemotedMasterDeliveredIsNotRetriedWithTheWrites(
       boolean genuine, SharedConnections shared) throws Exception {
     HandFedSource source = HandFedSource.of(stage.master, stage.two);
-    try (RedisFailoverClient own = client(Durability.ASYNC, shared);
+    SharedCounts counts = new SharedCounts();
+    try (RedisFailoverClient own = stage.client(b -> b.sharedConnections(shared).metrics(counts));
         RedisFailover failover =
             RedisFailover.builder()
                 .nodes(stage.master.address())
                 .source(source)
                 .sharedConnections(shared)
+                .metrics(counts)
                 .build()) {
       UnifiedJedis redis = genuine ? failover.redisClient() : own;
       redis.del("warm-up"); // A new connection would detect the demotion.
+      if (shared == SharedConnections.ALL) {
+        counts.repeatUntilShared(() -> redis.del("warm-up")); // It opens in the background.
+      }
       stage.one.promote();
       stage.master.replicaOf(stage.one);
 
