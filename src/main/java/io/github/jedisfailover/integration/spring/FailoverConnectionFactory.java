@@ -52,6 +52,7 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile boolean wasStopped;
   private volatile boolean initializing;
+  private volatile Compatibility compatibility = Compatibility.JEDIS;
 
   /**
    * Creates a factory that is ready for use, also if it is not a bean.
@@ -89,6 +90,19 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
     }
     connection.setConvertPipelineAndTxResults(getConvertPipelineAndTxResults());
     return connection;
+  }
+
+  /**
+   * Selects the driver whose results and exception types new connections have. Timeouts and the
+   * read policy belong to the client, and do not change.
+   */
+  public void setCompatibility(Compatibility compatibility) {
+    this.compatibility = Objects.requireNonNull(compatibility, "compatibility");
+  }
+
+  /** Returns the driver that connections imitate. The default is {@link Compatibility#JEDIS}. */
+  public Compatibility getCompatibility() {
+    return compatibility;
   }
 
   /** A listener container retries only after a connection failure. */
