@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.jedis;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +25,9 @@ public interface ClientAccess {
 
   /** Returns the current settings for connections to the Redis servers. */
   JedisClientConfig clientConfig();
+
+  /** Returns the time limit of a call, which a view may override. */
+  Duration callTimeout();
 
   TopologyView topology();
 

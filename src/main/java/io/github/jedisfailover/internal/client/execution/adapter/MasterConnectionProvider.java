@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -84,6 +85,11 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   @Override
   public JedisClientConfig clientConfig() {
     return connections.context().config().clientConfig();
+  }
+
+  @Override
+  public Duration callTimeout() {
+    return connections.context().config().callTimeout();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -71,6 +72,11 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   @Override
   public JedisClientConfig clientConfig() {
     return context.config().clientConfig();
+  }
+
+  @Override
+  public Duration callTimeout() {
+    return context.config().callTimeout();
   }
 
   @Override
