@@ -388,6 +388,21 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets the default of both {@link #callTimeout} and {@link #socketTimeout}, like Lettuce's
+   * command timeout. Those setters, their named settings, a preset, and a {@link #clientConfig}
+   * with another socket timeout than 2 s take precedence in any order. A long value does not delay
+   * handshakes, connection checks or calls that fail fast.
+   *
+   * @param timeout 1 ms to 1 h, in whole milliseconds
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B commandTimeout(Duration timeout) {
+    config.commandTimeout(timeout);
+    return self();
+  }
+
+  /**
    * How long {@code build()} waits until the master is known, 0 to 1 h; default 10 s. Zero: it does
    * not wait and asks no node for its protocol. A JVM that lacks CPU waits up to six times as long.
    *

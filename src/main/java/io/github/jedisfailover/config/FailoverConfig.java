@@ -29,6 +29,7 @@ import redis.clients.jedis.csc.CacheConfig;
 public final class FailoverConfig {
   private static final int STANDARD_POOL_SIZE = 32;
   private static final int STANDARD_WRITE_LIMIT = 200;
+  private static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(10);
 
   private final Set<Preset> presets;
   private final String clientName;
@@ -44,7 +45,8 @@ public final class FailoverConfig {
   private final boolean retryWrites;
   private final String retryWritesKeyPrefix;
   private final boolean socketTimeoutExplicit;
-  private final Duration callTimeout;
+  private final Duration callTimeout; // null unless set
+  private final Duration commandTimeout; // null unless set
   private final Duration startTimeout;
   private final int warmConnections;
   private final Duration warmTimeout;
@@ -60,7 +62,7 @@ public final class FailoverConfig {
     this.masterName = b.masterName;
     this.clientName = b.clientName == null ? b.masterName : b.clientName;
     this.nodes = b.nodes;
-    this.clientConfig = b.clientConfig;
+    this.clientConfig = b.clientConfigWithCommandTimeout();
     this.poolConfig =
         hasPreset(Preset.STANDARD)
             ? UnsizedPoolConfig.sized(b.poolConfig, STANDARD_POOL_SIZE)
@@ -74,6 +76,7 @@ public final class FailoverConfig {
     this.retryWritesKeyPrefix = b.retryWritesKeyPrefix;
     this.socketTimeoutExplicit = b.socketTimeoutExplicit;
     this.callTimeout = b.callTimeout;
+    this.commandTimeout = b.commandTimeout;
     this.startTimeout = b.startTimeout;
     this.warmConnections = b.warmConnections;
     this.warmTimeout = b.warmTimeout;
@@ -117,6 +120,7 @@ public final class FailoverConfig {
     copy.retryWritesKeyPrefix = retryWritesKeyPrefix;
     copy.socketTimeoutExplicit = socketTimeoutExplicit;
     copy.callTimeout = callTimeout;
+    copy.commandTimeout = commandTimeout;
     copy.startTimeout = startTimeout;
     copy.warmConnections = warmConnections;
     copy.warmTimeout = warmTimeout;
@@ -258,6 +262,7 @@ public final class FailoverConfig {
   public boolean writesOutlastSocketTimeout() {
     return retryWrites
         && !socketTimeoutExplicit
+        && commandTimeout == null
         && clientConfig.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT;
   }
 
@@ -267,7 +272,34 @@ public final class FailoverConfig {
    * @return the duration
    */
   public Duration callTimeout() {
-    return callTimeout;
+    if (callTimeout != null) {
+      return callTimeout;
+    }
+    return commandTimeout == null ? DEFAULT_CALL_TIMEOUT : commandTimeout;
+  }
+
+  /**
+   * Returns the deadline of a call that fails fast.
+   *
+   * @return {@link #callTimeout()}, unless {@link Builder#commandTimeout} has raised its default
+   */
+  public Duration failFastTimeout() {
+    return callTimeout == null && callTimeout().compareTo(DEFAULT_CALL_TIMEOUT) > 0
+        ? DEFAULT_CALL_TIMEOUT
+        : callTimeout();
+  }
+
+  /**
+   * Returns how long connection checks and calls that fail fast wait for a reply, if that is less
+   * than the socket timeout.
+   *
+   * @return 2000 if {@link Builder#commandTimeout} has raised the socket timeout, and otherwise 0
+   */
+  public int checkTimeoutMillis() {
+    int socket = clientConfig.getSocketTimeoutMillis();
+    boolean supplied =
+        commandTimeout != null && !socketTimeoutExplicit && socket == commandTimeout.toMillis();
+    return supplied && socket > Protocol.DEFAULT_TIMEOUT ? Protocol.DEFAULT_TIMEOUT : 0;
   }
 
   /**
@@ -373,7 +405,8 @@ public final class FailoverConfig {
     private boolean retryWrites;
     private String retryWritesKeyPrefix = "jedis-failover-sent-";
     private boolean socketTimeoutExplicit;
-    private Duration callTimeout = Duration.ofSeconds(10);
+    private Duration callTimeout;
+    private Duration commandTimeout;
     private Duration startTimeout = Duration.ofSeconds(10);
     private int warmConnections = 8;
     private Duration warmTimeout = Duration.ofMillis(500);
@@ -626,6 +659,34 @@ public final class FailoverConfig {
       this.callTimeout =
           Checks.between("callTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
       return this;
+    }
+
+    /**
+     * Sets the default of both {@link #callTimeout} and {@link #socketTimeout}, like Lettuce's
+     * command timeout. Those setters, a preset, and a {@link #clientConfig} with another socket
+     * timeout than 2 s take precedence in any order. A long value does not delay handshakes,
+     * connection checks or calls that fail fast.
+     *
+     * @param timeout 1 ms to 1 h, in whole milliseconds
+     * @return this builder
+     * @throws IllegalArgumentException if out of range
+     */
+    public Builder commandTimeout(Duration timeout) {
+      this.commandTimeout =
+          Checks.between("commandTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
+      return this;
+    }
+
+    private JedisClientConfig clientConfigWithCommandTimeout() {
+      if (commandTimeout == null
+          || socketTimeoutExplicit
+          || clientConfig.getSocketTimeoutMillis() != Protocol.DEFAULT_TIMEOUT) {
+        return clientConfig;
+      }
+      return DefaultJedisClientConfig.builder()
+          .from(clientConfig)
+          .socketTimeoutMillis((int) commandTimeout.toMillis())
+          .build();
     }
 
     /**

@@ -29,7 +29,7 @@ class FailoverConfigTest {
     pool.setMaxTotal(77);
     FailoverConfig plain =
         FailoverConfig.builder().nodes(new NodeAddress("127.0.0.1", 6379)).build();
-    FailoverConfig changed =
+    FailoverConfig all =
         FailoverConfig.builder()
             .clientName("one")
             .masterName("orders")
@@ -54,8 +54,11 @@ class FailoverConfigTest {
             .cacheLimits(CacheLimits.DEFAULT.withMaxBytes(70_000))
             .warmTimeout(Duration.ofSeconds(6))
             .build();
-    FailoverConfig copy = changed.toBuilder().build();
+    // checkTimeoutMillis() and writesOutlastSocketTimeout() cannot both differ from their defaults.
+    FailoverConfig patient = all.toBuilder().commandTimeout(Duration.ofSeconds(60)).build();
     for (Method getter : getters()) {
+      FailoverConfig changed = getter.getName().equals("checkTimeoutMillis") ? patient : all;
+      FailoverConfig copy = changed.toBuilder().build();
       assertThat(getter.invoke(changed))
           .as("%s is set to another value than its default", getter.getName())
           .isNotEqualTo(getter.invoke(plain));

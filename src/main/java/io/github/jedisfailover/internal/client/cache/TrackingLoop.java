@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.socket.Timeouts;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.io.IOException;
@@ -244,7 +245,9 @@ final class TrackingLoop implements AutoCloseable {
   /** Returns how long the master may leave a request without any reply. */
   private long timeoutNanos() {
     FailoverConfig config = settings.get();
-    int millis = config.clientConfig().getSocketTimeoutMillis();
+    int millis =
+        Timeouts.shorter(
+            config.clientConfig().getSocketTimeoutMillis(), config.checkTimeoutMillis());
     return millis > 0 ? TimeUnit.MILLISECONDS.toNanos(millis) : config.callTimeout().toNanos();
   }
 

@@ -120,9 +120,15 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
         atKnownAddress);
   }
 
-  /** Works like {@link #ping(int, boolean)} with the timeouts of a pooled connection. */
+  /** Works like {@link #ping(int, boolean)} with the timeouts of a pooled connection's check. */
   void ping() {
-    ping(settings.get(), false);
+    JedisClientConfig config = settings.get();
+    int check = live.checkMillis();
+    ping(
+        check == 0
+            ? config
+            : DefaultJedisClientConfig.builder().from(config).socketTimeoutMillis(check).build(),
+        false);
   }
 
   private void ping(JedisClientConfig config, boolean atKnownAddress) {
@@ -293,8 +299,11 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       return false;
     }
     try {
+      connection.socket().limitCheck(0, 0);
       logInAgain(connection);
-      return connection.ping();
+      boolean answered = connection.ping();
+      connection.socket().limitSteps(0, 0);
+      return answered;
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
       if (e instanceof JedisConnectionException

@@ -94,6 +94,7 @@ public final class NodePools implements AutoCloseable {
     this.metrics = metrics;
     this.witness = witness;
     timeouts.callTimeout(config.callTimeout());
+    timeouts.checkMillis(config.checkTimeoutMillis());
     sharing = new Multiplexing(metrics, timeouts, config.sharedWriteLimit());
     retired =
         new RetiredPools(
@@ -278,6 +279,7 @@ public final class NodePools implements AutoCloseable {
       boolean same = opened == connections;
       config = changed;
       timeouts.callTimeout(changed.callTimeout());
+      timeouts.checkMillis(changed.checkTimeoutMillis());
       connections = opened;
       pools.values().forEach(p -> p.configure(maxWait(p.role()), !same));
     } finally {

@@ -146,6 +146,11 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     return !evidence.isUnresponsive();
   }
 
+  /** Has the open connections checked before their next use, as a full socket timeout does. */
+  public void checkOpenConnections() {
+    live.timedOut();
+  }
+
   /** Waits for a running probe, unless the node has sent something recently. */
   public void awaitResultIfSilent(long waitNanos) {
     if (clock.nanos() - evidence.heardAt() > DELAY_MILLIS * 1_000_000L) {

@@ -53,7 +53,7 @@ public final class PubSubLink implements AutoCloseable {
     } catch (IOException e) {
       throw new JedisConnectionException(e);
     }
-    connection.setSoTimeout(millis);
+    connection.setSoTimeout(connection.socket().forCheck(millis));
     connection.onSilence(
         () -> {
           try {

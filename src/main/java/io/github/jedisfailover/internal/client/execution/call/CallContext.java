@@ -99,7 +99,7 @@ public record CallContext(
   /** The same for the calls of a view. */
   public CallContext on(ViewOptions own) {
     return new CallContext(
-        own.within() == null ? settings : new LimitedSettings(settings, own.within()),
+        settingsOf(own),
         own.repeats() == null ? retries : own::repeats,
         routes,
         topology,
@@ -113,6 +113,20 @@ public record CallContext(
         markers,
         closed,
         own);
+  }
+
+  private Supplier<FailoverConfig> settingsOf(ViewOptions view) {
+    if (view.within() != null) {
+      return new LimitedSettings(settings, client -> view.within());
+    }
+    return view.failsFast()
+        ? new LimitedSettings(settings, FailoverConfig::failFastTimeout)
+        : settings;
+  }
+
+  /** Returns how long a call that fails fast waits for a reply; 0 for the usual timeouts. */
+  int failFastMillis() {
+    return failsFast() ? config().checkTimeoutMillis() : 0;
   }
 
   /** Whether each attempt ends with the call, and not when the node's time is over. */

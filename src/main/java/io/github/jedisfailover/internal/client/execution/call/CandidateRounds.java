@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.execution.route.CandidateOrder;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.socket.Timeouts;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
@@ -57,6 +58,7 @@ public final class CandidateRounds {
   private boolean toldStale;
   private boolean masterOnly;
   private boolean needsNewRefusal; // The master's refusal was older than this round.
+  private boolean durable;
   private boolean maySkipAttempts = true;
   private int skippedAttempts;
   private String retryReason = ""; // Of the last retry that was counted.
@@ -138,9 +140,10 @@ public final class CandidateRounds {
     return mayLeave(lane) ? read.patienceMillis(lane, round.candidates(intent)) : 0;
   }
 
-  /** Works like {@link #replicaMillis} for the read's own reply. */
+  /** Works like {@link #replicaMillis} for the call's own reply, and also limits failing fast. */
   int replicaReplyMillis(Lane lane) {
-    return read != null && read.table().limitsReply() ? replicaMillis(lane) : 0;
+    int brief = read != null && read.table().limitsReply() ? replicaMillis(lane) : 0;
+    return Timeouts.shorter(brief, context.failFastMillis());
   }
 
   boolean needsPing(Lane lane) {
@@ -156,6 +159,7 @@ public final class CandidateRounds {
   boolean needsOwnConnection(Lane lane) {
     return guard != null && guard.needsProbe(lane)
         || needsRoleCheck(lane)
+        || durable && context.failFastMillis() > 0 // A shared batch has only the socket timeout.
         || read != null && (read.hasLostConnection() || read.table().mayStillRun());
   }
 
@@ -169,6 +173,7 @@ public final class CandidateRounds {
 
   /** A write that may have to wait until it is sure to last. */
   public void ofDurableWrite() {
+    durable = true;
     shortestPause = PROOF_MILLIS;
   }
 
@@ -411,6 +416,9 @@ public final class CandidateRounds {
         || (context.failsFast() || lane.isReplica() && order().hasLaterTier()) && why.hints) {
       lane.pool().probe().responds(0);
     }
+    if (context.failFastMillis() > 0 && FailureClassifier.isTimeout(failure)) {
+      lane.pool().probe().checkOpenConnections(); // Each forgotten one would delay further calls.
+    }
     if (!lane.isReplica()) {
       earlyEnd.failedAtMaster(lane.pool(), failure, why);
       if (guard != null
@@ -569,7 +577,9 @@ public final class CandidateRounds {
 
   /** How long an answer may take, in milliseconds; 0 for as long as the connection waits. */
   public int patienceMillis() {
-    return Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos());
+    return Timeouts.shorter(
+        Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos()),
+        context.failFastMillis());
   }
 
   /** A timeout that only the short deadline of a view has caused says nothing about the node. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,19 +10,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LimitedSettings implements Supplier<FailoverConfig> {
   private final Supplier<FailoverConfig> client;
-  private final Duration limit;
+  private final Function<FailoverConfig, Duration> limit;
   private volatile Derived cached;
 
   private record Derived(FailoverConfig from, FailoverConfig limited) {}
 
-  LimitedSettings(Supplier<FailoverConfig> client, Duration limit) {
+  LimitedSettings(Supplier<FailoverConfig> client, Function<FailoverConfig, Duration> limit) {
     this.client = client;
     this.limit = limit;
     cached = derive(client.get()); // This rejects an invalid limit at once.
   }
 
   private Derived derive(FailoverConfig from) {
-    return new Derived(from, from.toBuilder().callTimeout(limit).build());
+    Duration own = limit.apply(from);
+    return new Derived(
+        from, own.equals(from.callTimeout()) ? from : from.toBuilder().callTimeout(own).build());
   }
 
   @Override

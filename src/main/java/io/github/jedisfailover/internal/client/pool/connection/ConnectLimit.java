@@ -39,6 +39,6 @@ public final class ConnectLimit {
 
   public static void applyTo(NodeSocket socket) {
     long[] limit = LIMIT.get();
-    socket.limitSteps(limit[END], (int) limit[STEP]);
+    socket.limitCheck(limit[END], (int) limit[STEP]);
   }
 }

@@ -78,6 +78,11 @@ public final class LiveConnections {
     fullTimeouts.incrementAndGet();
   }
 
+  /** See {@link TimeoutWatch#checkMillis()}. */
+  public int checkMillis() {
+    return timeouts.checkMillis();
+  }
+
   /** See {@link TimeoutWatch#tryStart}. */
   public boolean tryStart(String role, Runnable work) {
     return timeouts.tryStart(role, work);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.connection;
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.client.pool.socket.RetainedInput;
+import io.github.jedisfailover.internal.client.pool.socket.Timeouts;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,6 +113,20 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     if (made != null) {
       made.limitSteps(endNanos, eachMillis);
     }
+  }
+
+  /** Works like {@link #limitSteps} for a handshake or a check, which may have a shorter limit. */
+  public void limitCheck(long endNanos, int eachMillis) {
+    int check = live.checkMillis();
+    // Connecting is a step too, and keeps its own timeout.
+    int most =
+        check == 0 || socket != null ? check : Math.max(check, config.getConnectionTimeoutMillis());
+    limitSteps(endNanos, Timeouts.shorter(eachMillis, most));
+  }
+
+  /** Shortens a timeout to that of connection checks, if they have one of their own. */
+  public int forCheck(int millis) {
+    return Timeouts.shorter(millis, live.checkMillis());
   }
 
   /**

@@ -30,6 +30,7 @@ public final class TimeoutWatch {
   private volatile @Nullable Thread thread;
   private volatile long nextCheck;
   private volatile int callMillis;
+  private volatile int checkMillis;
   private long remindedAt; // Only used by the watching thread.
 
   /** A check that runs on the watching thread, and therefore must not block. */
@@ -73,6 +74,15 @@ public final class TimeoutWatch {
   /** The client's {@code callTimeout}. */
   int callMillis() {
     return callMillis;
+  }
+
+  /** Returns the limit for each reply in a connection check; 0 for the socket timeout. */
+  public int checkMillis() {
+    return checkMillis;
+  }
+
+  public void checkMillis(int millis) {
+    checkMillis = millis;
   }
 
   public void callTimeout(Duration timeout) {
