@@ -12,4 +12,3 @@ management:
   endpoint.health:
     show-details: always
     probes.enabled: true
-  health.redis.enabled: false           # Boot's own check blocks during a failover.

@@ -20,5 +20,3 @@ management:
     probes.enabled: true
     # Redis is part of neither probe: an outage of the master would take every pod out of service at once, with
     # the reads that replicas still serve.
-  # Boot's own check sends INFO to the master, and waits with it for the next one.
-  health.redis.enabled: false

@@ -7,6 +7,8 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
@@ -21,17 +24,25 @@ import org.springframework.core.env.MapPropertySource;
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnClass(name = {Boot3Health.INDICATOR, JedisVersion.MARKER})
 @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthContributor")
-@ConditionalOnExpression(
-    "${management.health.jedis-failover.enabled:${management.health.defaults.enabled:true}}")
+@ImportRuntimeHints(BootHealthTypes.Hints.class)
 @ConditionalOnBean(RedisFailoverClient.class)
 @NullMarked
 public final class JedisFailoverBoot3HealthAutoConfiguration {
   private static final String NAME = "jedisFailoverHealthContributor";
+  private static final String ENABLED =
+      "${management.health.jedis-failover.enabled:${management.health.defaults.enabled:true}}";
 
   /** Spring Boot calls this constructor. */
   JedisFailoverBoot3HealthAutoConfiguration() {}
 
   @Bean
+  @ConditionalOnClass(name = AotClientCheck.FACTORY)
+  static BeanPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
+    return new RedisHealthLimit(beans, Boot3Health.PACKAGE);
+  }
+
+  @Bean
+  @ConditionalOnExpression(ENABLED)
   static BeanFactoryPostProcessor jedisFailoverBoot3Health(ConfigurableEnvironment environment) {
     Map<String, Object> order = Map.of(HealthStatusDefaults.NAME, HealthStatusDefaults.ORDER);
     return beans ->
@@ -39,6 +50,7 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
   }
 
   @Bean(NAME)
+  @ConditionalOnExpression(ENABLED)
   @ConditionalOnMissingBean(name = NAME)
   static Contributor<?> jedisFailoverHealthContributor(ListableBeanFactory beans) {
     return new Contributor<>(beans);

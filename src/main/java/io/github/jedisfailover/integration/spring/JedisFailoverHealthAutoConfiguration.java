@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -11,16 +12,18 @@ import org.springframework.boot.health.autoconfigure.contributor.CompositeHealth
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
  * Health of all {@link RedisFailoverClient} beans, as {@code jedisFailover}, unless {@code
- * management.health.jedis-failover.enabled} is {@code false}.
+ * management.health.jedis-failover.enabled} is {@code false}. In either case, it limits the wait of
+ * Boot's own {@code redis} indicator.
  */
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnClass(
     value = {HealthContributor.class, ConditionalOnEnabledHealthIndicator.class},
     name = JedisVersion.MARKER)
-@ConditionalOnEnabledHealthIndicator("jedis-failover")
+@ImportRuntimeHints(BootHealthTypes.Hints.class)
 @ConditionalOnBean(RedisFailoverClient.class)
 public final class JedisFailoverHealthAutoConfiguration
     extends CompositeHealthContributorConfiguration<
@@ -31,6 +34,13 @@ public final class JedisFailoverHealthAutoConfiguration
   }
 
   @Bean
+  @ConditionalOnClass(name = AotClientCheck.FACTORY)
+  static BeanPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
+    return new RedisHealthLimit(beans, BootHealthTypes.BOOT_4);
+  }
+
+  @Bean
+  @ConditionalOnEnabledHealthIndicator("jedis-failover")
   @ConditionalOnMissingBean(
       name = {"jedisFailoverHealthIndicator", "jedisFailoverHealthContributor"})
   HealthContributor jedisFailoverHealthContributor(ConfigurableListableBeanFactory beans) {

@@ -1,0 +1,113 @@
+package io.github.jedisfailover.integration.spring;
+
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Uses Boot's blocking or reactive health types by reflection, because Boot 3 and 4 have them in
+ * different packages.
+ *
+ * @param prefix the package, with a final dot
+ */
+@NullMarked
+record BootHealthTypes(String prefix, boolean reactive) {
+  static final String BOOT_4 = "org.springframework.boot.health.contributor.";
+
+  static BootHealthTypes of(String prefix, Object contributor) {
+    return new BootHealthTypes(
+        prefix,
+        Reflective.type(prefix + "ReactiveHealthContributor")
+            .filter(type -> type.isInstance(contributor))
+            .isPresent());
+  }
+
+  private Class<?> type(String name) {
+    return Reflective.type(prefix + name).orElseThrow();
+  }
+
+  private Class<?> indicator() {
+    return type(reactive ? "ReactiveHealthIndicator" : "HealthIndicator");
+  }
+
+  private Class<?> composite() {
+    return type(reactive ? "CompositeReactiveHealthContributor" : "CompositeHealthContributor");
+  }
+
+  boolean isIndicator(Object contributor) {
+    return indicator().isInstance(contributor);
+  }
+
+  /** Returns a {@code Health}, or a {@code Mono} of it. */
+  Object health(Object indicator) {
+    return invoke(ClassUtils.getMethod(indicator(), "health", new Class<?>[0]), indicator);
+  }
+
+  Object unknown() {
+    Object builder = invoke(ClassUtils.getMethod(type("Health"), "unknown"), null);
+    return invoke(ClassUtils.getMethod(builder.getClass(), "build"), builder);
+  }
+
+  /** The default methods of an indicator all call its one abstract method. */
+  Object indicator(Supplier<Object> health) {
+    return InterfaceProxy.of(
+        indicator(),
+        (self, method, arguments) ->
+            method.isDefault()
+                ? InvocationHandler.invokeDefault(self, method, arguments)
+                : health.get());
+  }
+
+  @Nullable Object member(Object composite, String name) {
+    return ReflectionUtils.invokeMethod(
+        ClassUtils.getMethod(composite(), "getContributor", String.class), composite, name);
+  }
+
+  Object composite(Map<String, Object> members) {
+    return invoke(ClassUtils.getMethod(composite(), "fromMap", Map.class), null, members);
+  }
+
+  private static Object invoke(Method method, @Nullable Object target, Object... arguments) {
+    return Objects.requireNonNull(ReflectionUtils.invokeMethod(method, target, arguments));
+  }
+
+  /** Registers these types and proxies for a native image. */
+  static final class Hints implements RuntimeHintsRegistrar {
+    private static final List<String> INDICATORS =
+        List.of("HealthIndicator", "ReactiveHealthIndicator");
+    private static final List<String> OTHERS =
+        List.of(
+            "Health",
+            "Health$Builder",
+            "ReactiveHealthContributor",
+            "CompositeHealthContributor",
+            "CompositeReactiveHealthContributor");
+
+    @Override
+    public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+      hints.reflection().registerTypeIfPresent(loader, HealthWait.CONTEXT_PROPAGATION);
+      for (String prefix : List.of(Boot3Health.PACKAGE, BOOT_4)) {
+        for (String name : INDICATORS) {
+          Reflective.type(prefix + name).ifPresent(hints.proxies()::registerJdkProxy);
+          register(hints, loader, prefix + name);
+        }
+        OTHERS.forEach(name -> register(hints, loader, prefix + name));
+      }
+    }
+
+    private static void register(RuntimeHints hints, @Nullable ClassLoader loader, String name) {
+      hints.reflection().registerTypeIfPresent(loader, name, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+  }
+}
