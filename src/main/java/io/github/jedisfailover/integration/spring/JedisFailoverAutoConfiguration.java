@@ -10,6 +10,10 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -49,7 +53,11 @@ public final class JedisFailoverAutoConfiguration {
   /** Spring looks at all methods of a bean, and one of the pair's names this class of Jedis. */
   private static final String NAMED_BY_PAIR = "redis.clients.jedis.RedisClient";
 
+  private static final Logger log = LoggerFactory.getLogger(JedisFailoverAutoConfiguration.class);
+
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private volatile boolean started;
+  private volatile FailoverConnectionFactory factory; // null unless this class has created it
 
   /** Made by Spring Boot. */
   JedisFailoverAutoConfiguration() {}
@@ -64,6 +72,7 @@ public final class JedisFailoverAutoConfiguration {
   JedisFailoverProperties jedisFailoverProperties(
       Environment environment, ListableBeanFactory beans) {
     LettuceSettings.warnOfThoseIn(environment);
+    CompatibilitySetting.in(Binder.get(environment)); // The application may have its own beans.
     boolean hasDetails = OwnBeans.hasConnectionDetails(beans);
     JedisFailoverProperties properties = JedisFailoverProperties.of(environment, hasDetails);
     if (!hasDetails) {
@@ -82,22 +91,41 @@ public final class JedisFailoverAutoConfiguration {
       Environment environment,
       ObjectProvider<JedisFailoverConnectionDetails> details,
       ObjectProvider<JedisFailoverBuilderCustomizer> customizers) {
-    SpringDataDefaults defaults =
-        new SpringDataDefaults(Binder.get(environment), SpringDataDetails.in(beans));
-    List<JedisFailoverBuilderCustomizer> changes =
-        new ArrayList<>(customizers.orderedStream().toList());
-    if (!started) {
-      started = true;
-      return new ClientAssembly(defaults, properties).start(details.getIfAvailable(), changes);
-    }
+    Binder binder = Binder.get(environment);
+    SpringDataDefaults defaults = new SpringDataDefaults(binder, SpringDataDetails.in(beans));
+    List<JedisFailoverBuilderCustomizer> changes = customizers.orderedStream().toList();
+    boolean refreshed = started;
+    started = true;
     // After a refresh, the bean of the properties is outdated.
-    ClientAssembly next = new ClientAssembly(defaults, jedisFailoverProperties(environment, beans));
+    JedisFailoverProperties current =
+        refreshed ? jedisFailoverProperties(environment, beans) : properties;
+    ClientAssembly assembly = new ClientAssembly(defaults, current);
+    RedisFailover failover =
+        refreshed
+            ? restart(assembly, details.getIfAvailable(), changes)
+            : assembly.start(details.getIfAvailable(), changes);
+    BootTimeout timeout = BootTimeout.in(binder);
+    timeout
+        .warning(current.values().all(), failover.settings().callTimeout())
+        .filter(warnings::add)
+        .ifPresent(log::warn);
+    if (factory != null) {
+      factory.setCompatibility(timeout.compatibility()); // It outlives a refreshed client.
+    }
+    return failover;
+  }
+
+  private static RedisFailover restart(
+      ClientAssembly assembly,
+      JedisFailoverConnectionDetails details,
+      List<JedisFailoverBuilderCustomizer> customizers) {
     try {
-      return next.start(details.getIfAvailable(), changes);
+      return assembly.start(details, customizers);
     } catch (MasterUnavailableException outage) {
       // Without a client, each caller in turn would wait for another start.
+      List<JedisFailoverBuilderCustomizer> changes = new ArrayList<>(customizers);
       changes.add(builder -> builder.startTimeout(Duration.ZERO));
-      return next.start(details.getIfAvailable(), changes);
+      return assembly.start(details, changes);
     }
   }
 
@@ -140,7 +168,11 @@ public final class JedisFailoverAutoConfiguration {
    */
   @Bean
   @ConditionalOnMissingBean(RedisConnectionFactory.class)
-  JedisConnectionFactory redisConnectionFactory(RedisFailoverClient client) {
-    return new FailoverConnectionFactory(client);
+  JedisConnectionFactory redisConnectionFactory(
+      RedisFailoverClient client, Environment environment) {
+    FailoverConnectionFactory created = new FailoverConnectionFactory(client);
+    created.setCompatibility(CompatibilitySetting.in(Binder.get(environment)));
+    factory = created;
+    return created;
   }
 }

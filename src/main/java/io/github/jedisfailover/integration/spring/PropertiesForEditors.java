@@ -65,10 +65,11 @@ final class PropertiesForEditors {
       properties.add(
           property(
               PropertyNames.property(own.key()),
-              "java.lang.Boolean",
+              own.type().getName(),
               own.description(),
               own.byDefault()));
     }
+    hints.add(hint(CompatibilitySetting.PROPERTY, CompatibilitySetting.choices()));
     properties.add(
         property(
             "management.health.jedis-failover.enabled",

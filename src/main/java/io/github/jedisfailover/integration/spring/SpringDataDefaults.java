@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class SpringDataDefaults {
 
   private final Binder properties;
   private final SpringDataDetails details;
+  private final BootTimeout timeout;
 
   /**
    * @param details user, password, database and SSL, also out of an URL or a container
@@ -34,6 +36,7 @@ final class SpringDataDefaults {
   SpringDataDefaults(Binder properties, SpringDataDetails details) {
     this.properties = properties;
     this.details = details;
+    this.timeout = BootTimeout.in(properties);
   }
 
   private <T> void ifSet(String name, Class<T> type, Consumer<T> taker) {
@@ -79,7 +82,9 @@ final class SpringDataDefaults {
     } else {
       config.database(details.database());
     }
-    ifSet("timeout", Duration.class, t -> config.socketTimeoutMillis((int) t.toMillis()));
+    if (timeout.compatibility() == Compatibility.JEDIS) {
+      ifSet("timeout", Duration.class, t -> config.socketTimeoutMillis((int) t.toMillis()));
+    }
     ifSet(
         "connect-timeout", Duration.class, t -> config.connectionTimeoutMillis((int) t.toMillis()));
     ifSet("client-name", String.class, name -> ifText(name, config::clientName));
@@ -115,6 +120,9 @@ final class SpringDataDefaults {
   RedisFailover.Builder builder(JedisClientConfig connections) {
     RedisFailover.Builder builder =
         RedisFailover.builder().clientConfig(connections).poolConfig(pool());
+    if (timeout.compatibility() == Compatibility.LETTUCE) {
+      return builder.commandTimeout(timeout.commandTimeout()).readFrom(ReadFrom.MASTER);
+    }
     // Any other value is evidently explicit, and may be outside the setter's range, as 0 is.
     if (connections.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT) {
       ifSet("timeout", Duration.class, builder::socketTimeout);

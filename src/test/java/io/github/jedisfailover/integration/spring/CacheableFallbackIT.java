@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -112,6 +113,26 @@ class CacheableFallbackIT {
     return meters.find("jedis.failover.calls.retried").counters().stream()
         .mapToDouble(Counter::count)
         .sum();
+  }
+
+  @Test
+  void lettucesTimeoutDoesNotDelayTheFallback() {
+    RedisNode node = servers.start();
+    application(List.of(node), "preset=standard")
+        .withPropertyValues(
+            "jedis-failover.compatibility=lettuce",
+            "jedis-failover.call-timeout=",
+            "spring.data.redis.timeout=" + Waits.NEVER_EXPIRES)
+        .run(
+            context -> {
+              Prices prices = context.getBean(Prices.class);
+              awaitCaching(prices, "apple");
+              node.freeze();
+
+              assertThat(
+                      assertTimeoutPreemptively(Waits.DEFAULT, () -> prices.plain("pear", () -> 1)))
+                  .isEqualTo(1);
+            });
   }
 
   @ParameterizedTest(name = "frozen: {0}, replicas: {1}, client-side cache: {2}")

@@ -120,6 +120,7 @@ class MisplacedSettingsIT {
     "spring.data.redis.failover.sentinels, sentinels",
     "jedis.failover.nodes, nodes",
     "jedis.failover.enabled, enabled",
+    "spring.jedis-failover.compatibility, compatibility",
     "server.jedisFailover.pool.maxTotal, pool.max-total",
     "management.jedis_failover.cacheable_fallback, cacheable-fallback",
     "spring.jedis-failover.jedis-failover.nodes, nodes",

@@ -43,6 +43,7 @@ class SpringSettingsTest {
     expected.add(CacheableFallback.PROPERTY);
     expected.add(ReactiveSetting.PROPERTY);
     expected.add("jedis-failover.observations");
+    expected.add(CompatibilitySetting.PROPERTY);
     expected.add("management.health.jedis-failover.enabled");
 
     assertThat(properties.keySet()).containsExactlyInAnyOrderElementsOf(expected);

@@ -5,9 +5,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The boolean properties that configure the Spring integration instead of the client. Spring
- * rejects a property that is missing here, and {@code monitor --config} skips those that are
- * listed.
+ * The properties that configure the Spring integration instead of the client. Spring rejects a
+ * property that is missing here, and {@code monitor --config} skips those that are listed.
  */
 @NullMarked
 public enum SpringOnlyProperty {
@@ -20,12 +19,15 @@ public enum SpringOnlyProperty {
       "Whether to add a reactive connection factory, with which Lettuce follows the master."),
   OBSERVATIONS(
       null,
-      "Whether each call is a Micrometer observation. The default is true with the preset standard, and false without it.");
+      "Whether each call is a Micrometer observation. The default is true with the preset standard, and false without it."),
+  COMPATIBILITY(
+      "jedis",
+      "The Spring Data driver to imitate. With lettuce, exceptions and script results are Lettuce's, reads go to the master, and spring.data.redis.timeout or 60s is the default of call-timeout and socket-timeout.");
 
-  private final @Nullable Boolean byDefault;
+  private final @Nullable Object byDefault;
   private final String description;
 
-  SpringOnlyProperty(@Nullable Boolean byDefault, String description) {
+  SpringOnlyProperty(@Nullable Object byDefault, String description) {
     this.byDefault = byDefault;
     this.description = description;
   }
@@ -36,8 +38,12 @@ public enum SpringOnlyProperty {
   }
 
   /** Returns null if the default depends on other settings. */
-  public @Nullable Boolean byDefault() {
+  public @Nullable Object byDefault() {
     return byDefault;
+  }
+
+  public Class<?> type() {
+    return byDefault instanceof String ? String.class : Boolean.class;
   }
 
   public String description() {

@@ -30,6 +30,7 @@ class SettingSourcesTest {
         enabled: true
         reactive: true
         cacheable-fallback: true
+        compatibility: lettuce
         nodes:
           - a:1
           - b:2
