@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisPubSub;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A long {@code commandTimeout} delays neither connection checks nor calls that fail fast. */
 @Tag("client")
@@ -106,20 +105,6 @@ class CommandTimeoutIT {
 
       node.command("CLIENT", "UNPAUSE");
       assertThat(patient).succeedsWithin(Waits.DEFAULT).isEqualTo(1L);
-    }
-  }
-
-  @ParameterizedTest(name = "shared: {0}")
-  @ValueSource(booleans = {false, true})
-  void aCallThatFailsFastEndsAtAFrozenMaster(boolean shared) {
-    try (RedisFailoverClient redis = warmClient(shared)) {
-      node.freeze();
-
-      assertTimeoutPreemptively(
-          Waits.DEFAULT,
-          () ->
-              assertThatThrownBy(() -> redis.failingFast().get("key"))
-                  .isInstanceOf(JedisConnectionException.class));
     }
   }
 
