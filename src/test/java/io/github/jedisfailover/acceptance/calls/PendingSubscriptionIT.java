@@ -59,7 +59,7 @@ class PendingSubscriptionIT {
     Future<?> call = waiting(() -> client.subscribe(listener, "a"));
     listener.unsubscribe();
     Waits.resultOf(call);
-    assertThat(events).containsExactly("-a");
+    assertThat(events).containsExactly("+a", "-a");
 
     call = waiting(() -> client.psubscribe(listener, "a*"));
     listener.punsubscribe();
@@ -80,7 +80,7 @@ class PendingSubscriptionIT {
       holder.discard();
     }
     Waits.resultOf(call);
-    assertThat(events).containsExactly("-a");
+    assertThat(events).containsExactly("+a", "-a");
     assertThat(client.publish("a", "message")).isZero();
   }
 
@@ -92,7 +92,7 @@ class PendingSubscriptionIT {
     listener.unsubscribe("a");
     listener.ping();
     stage.switchToOne();
-    await().untilAsserted(() -> assertThat(events).containsExactly("+b", "pong"));
+    await().untilAsserted(() -> assertThat(events).containsExactly("+a", "+b", "-a", "pong"));
     listener.unsubscribe();
     Waits.resultOf(call);
   }

@@ -1,15 +1,14 @@
 package io.github.jedisfailover.internal.client.subscription;
 
+import io.github.jedisfailover.internal.client.subscription.Channel.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 
 /**
@@ -20,36 +19,33 @@ final class Channels {
   private final Set<Channel> wanted = new LinkedHashSet<>();
   private final Set<Channel> believed = new LinkedHashSet<>();
   private final Set<Channel> unconfirmed = new LinkedHashSet<>();
-  private Channel first; // Null until the listener subscribes.
-
-  private enum Kind {
-    CHANNEL(Command.SUBSCRIBE, Command.UNSUBSCRIBE),
-    PATTERN(Command.PSUBSCRIBE, Command.PUNSUBSCRIBE),
-    SHARD_CHANNEL(Command.SSUBSCRIBE, Command.SUNSUBSCRIBE);
-
-    private final Command begin;
-    private final Command end;
-
-    Kind(Command begin, Command end) {
-      this.begin = begin;
-      this.end = end;
-    }
-  }
-
-  /** A name as its bytes, one character each. */
-  private record Channel(Kind kind, String name) {}
+  private final OwedConfirmations owed = new OwedConfirmations();
 
   /** The listener sends this. */
   void asked(CommandArguments command) {
     for (Kind kind : Kind.values()) {
       if (command.getCommand() == kind.begin) {
-        names(command).forEach(name -> wanted.add(new Channel(kind, name)));
-        first = first == null ? wanted.stream().findFirst().orElse(null) : first;
+        names(command).forEach(name -> ask(new Channel(kind, name), true, false));
       } else if (command.getCommand() == kind.end && command.size() == 1) {
-        wanted.removeIf(c -> c.kind() == kind);
+        List<Channel> all = wanted.stream().filter(c -> c.kind() == kind).toList();
+        (all.isEmpty() ? List.of(new Channel(kind, null)) : all).forEach(c -> ask(c, false, true));
       } else if (command.getCommand() == kind.end) {
-        names(command).forEach(name -> wanted.remove(new Channel(kind, name)));
+        names(command).forEach(name -> ask(new Channel(kind, name), false, false));
       }
+    }
+  }
+
+  private void ask(Channel channel, boolean subscribes, boolean ofAll) {
+    Confirmation confirmation = new Confirmation(channel, subscribes);
+    apply(confirmation, wanted);
+    owed.add(confirmation, ofAll);
+  }
+
+  private static void apply(Confirmation change, Set<Channel> channels) {
+    if (change.subscribes()) {
+      channels.add(change.channel());
+    } else {
+      channels.remove(change.channel());
     }
   }
 
@@ -66,45 +62,91 @@ final class Channels {
     return names.subList(1, names.size()); // the first is the command
   }
 
-  /** The listener is about to be told this. */
-  void told(Object reply) {
-    told(reply, true);
+  /**
+   * Returns what the listener receives for a message or confirmation of the current connection, or
+   * null for nothing.
+   */
+  Object told(Object event) {
+    Confirmation reply = Confirmation.of(event);
+    if (reply == null) {
+      return ifSubscribed(event);
+    }
+    if (unconfirmed.remove(reply.channel()) && reply.subscribes()) {
+      return believed.contains(reply.channel()) ? event : null; // Otherwise an orphan follows.
+    }
+    Confirmation told = owed.remove(reply);
+    apply(told, believed);
+    return told.toReply((Long) ((List<?>) event).get(2));
+  }
+
+  /** Works like {@link #told} for a closed connection, which confirms no renewal. */
+  Object toldFromBacklog(Object event) {
+    Confirmation reply = Confirmation.of(event);
+    if (reply == null) {
+      return ifSubscribed(event);
+    }
+    if (owed.beginsWith(reply)) {
+      return tellFirst();
+    }
+    return reply.subscribes() && believed.contains(reply.channel()) ? event : null;
+  }
+
+  /** Drops a message that has overtaken the confirmation of its channel. */
+  private Object ifSubscribed(Object message) {
+    if (!owesOwnReply() || !(((List<?>) message).get(1) instanceof byte[] name)) {
+      return message;
+    }
+    return Arrays.stream(Kind.values()).anyMatch(k -> believed.contains(new Channel(k, text(name))))
+        ? message
+        : null;
   }
 
   /**
-   * @param current whether the reply is from the current connection, which alone confirms a renewal
+   * Returns the next confirmation that no node will send, or null. A subscribe waits until a node
+   * delivers its messages, unless the listener has already left that channel.
    */
-  void told(Object reply, boolean current) {
-    if (reply instanceof List<?> parts
-        && parts.size() == 3
-        && parts.get(0) instanceof byte[] word
-        && parts.get(1) instanceof byte[] name) {
-      for (Kind kind : Kind.values()) {
-        Channel channel = new Channel(kind, text(name));
-        if (is(word, kind.begin)) {
-          believed.add(channel);
-        } else if (is(word, kind.end)) {
-          believed.remove(channel);
-        } else {
-          continue;
-        }
-        if (current) {
-          unconfirmed.remove(channel);
-        }
-      }
-    }
+  Object ownReply() {
+    Confirmation next = owed.firstOrphan();
+    Set<Channel> awaited = owed.isConnected() ? unconfirmed : wanted;
+    return next == null || next.subscribes() && awaited.contains(next.channel())
+        ? null
+        : tellFirst();
   }
 
-  private static boolean is(byte[] word, Command command) {
-    return Arrays.equals(word, bytes(command.name().toLowerCase(Locale.ROOT)));
+  private Object tellFirst() {
+    Confirmation told = owed.removeFirst();
+    apply(told, believed);
+    // The count 0 would end the listener's loop before its later subscribe is confirmed.
+    return told.toReply(believed.isEmpty() && owed.containsSubscribe() ? 1 : believed.size());
+  }
+
+  /** Returns the position of the listener's next command. */
+  long position() {
+    return owed.end();
+  }
+
+  boolean owesReplyBefore(long position) {
+    return owed.containsAnyBefore(position);
+  }
+
+  boolean owesOwnReply() {
+    return owed.firstOrphan() != null;
+  }
+
+  void interrupted() {
+    owed.disconnected();
   }
 
   boolean wantsNothing() {
     return wanted.isEmpty();
   }
 
+  /** Unsubscribes from everything. The last reply has the count 0, which ends the loop. */
   void wantNothing() {
-    wanted.clear();
+    List.copyOf(wanted).forEach(channel -> ask(channel, false, false));
+    if (owed.isEmpty()) {
+      ask(new Channel(Kind.CHANNEL, null), false, false);
+    }
   }
 
   boolean believesNothing() {
@@ -118,11 +160,12 @@ final class Channels {
 
   /** Returns whether every change of the subscription has been answered. */
   boolean isSettled() {
-    return isConfirmed() && believed.equals(wanted);
+    return isConfirmed() && owed.isEmpty();
   }
 
   /** For a new node: asks for all that is wanted. */
   List<CommandArguments> renewal() {
+    owed.connected();
     unconfirmed.clear();
     unconfirmed.addAll(wanted);
     return Arrays.stream(Kind.values()).map(this::subscribeAll).flatMap(Optional::stream).toList();
@@ -134,48 +177,11 @@ final class Channels {
     return command.size() == 1 ? Optional.empty() : Optional.of(command);
   }
 
-  /**
-   * The replies that no node will give any more: to what the listener left while there was none. If
-   * it left everything they end with the count 0, which ends its loop.
-   */
-  List<Object> farewells() {
-    List<Object> replies = farewellsExcept(wanted);
-    if (replies.isEmpty() && wanted.isEmpty()) {
-      replies.add(farewell(Kind.CHANNEL, null, 0));
-    }
-    return replies;
-  }
-
-  /**
-   * Returns the replies for the channels that the renewal omitted. Call it before its first reply.
-   */
-  List<Object> farewellsOfRenewal() {
-    return farewellsExcept(unconfirmed);
-  }
-
-  private List<Object> farewellsExcept(Set<Channel> kept) {
-    List<Channel> left = new ArrayList<>(believed);
-    left.removeAll(kept);
-    if (left.isEmpty() && kept.isEmpty() && first != null) {
-      left.add(first); // The listener left before any confirmation, and only a reply ends its loop.
-    }
-    List<Object> replies = new ArrayList<>();
-    long count = kept.size() + left.size();
-    for (Channel channel : left) {
-      replies.add(farewell(channel.kind(), bytes(channel.name()), --count));
-    }
-    return replies;
-  }
-
-  private static List<Object> farewell(Kind kind, byte[] name, long count) {
-    return Arrays.asList(bytes(kind.end.name().toLowerCase(Locale.ROOT)), name, count);
-  }
-
   static String text(byte[] raw) {
     return new String(raw, StandardCharsets.ISO_8859_1);
   }
 
-  private static byte[] bytes(String text) {
+  static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 }

@@ -21,12 +21,14 @@ final class Conversation {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Channels channels = new Channels();
-  private final Queue<Optional<Object>> dueReplies = new ArrayDeque<>();
-  private final Queue<Object> ownReplies = new ArrayDeque<>();
+  private final Queue<Due> dueReplies = new ArrayDeque<>();
+  private final Queue<Due> ownReplies = new ArrayDeque<>();
   private PubSubLink link;
   private RedisProtocol protocol;
   private boolean ended;
-  private boolean farewellsDue; // They wait for the backlog, which may hold the real replies.
+
+  /** The reply to a PING or AUTH, and the position of that command among the listener's others. */
+  private record Due(Optional<Object> reply, long position) {}
 
   /** {@code null} while there is none. */
   PubSubLink link() {
@@ -42,22 +44,18 @@ final class Conversation {
   Object ownReply() {
     lock.lock();
     try {
-      if (farewellsDue) {
-        farewellsDue = false;
-        ownReplies.addAll(channels.farewellsOfRenewal());
-      }
-      if (ownReplies.isEmpty()) {
-        return null;
-      }
+      Due pong = ownReplies.peek();
       // A pong before the first confirmation would end the listener's loop.
-      Object reply =
-          ownReplies.stream()
-              .filter(own -> !channels.believesNothing() || PubSubReplies.isEvent(own))
-              .findFirst()
-              .orElse(null);
-      ownReplies.remove(reply);
-      channels.told(reply);
-      return reply;
+      if (pong == null || channels.believesNothing()) {
+        return channels.ownReply();
+      }
+      if (channels.owesReplyBefore(pong.position())) {
+        Object earlier = channels.ownReply();
+        if (earlier != null || link != null) { // During an outage, a pong waits for no node.
+          return earlier;
+        }
+      }
+      return ownReplies.remove().reply().orElseThrow();
     } finally {
       lock.unlock();
     }
@@ -67,21 +65,20 @@ final class Conversation {
   Object heard(Object reply) {
     lock.lock();
     try {
-      channels.told(reply);
       if (PubSubReplies.isAnswer(reply)) {
-        return dueReplies.isEmpty() ? reply : dueReplies.remove().orElse(null);
+        return dueReplies.isEmpty() ? reply : dueReplies.remove().reply().orElse(null);
       }
-      return PubSubReplies.isEvent(reply) ? reply : null;
+      return PubSubReplies.isEvent(reply) ? channels.told(reply) : null;
     } finally {
       lock.unlock();
     }
   }
 
-  /** Records a message or confirmation of a closed connection. */
-  void heardFromBacklog(Object reply) {
+  /** Works like {@link #heard} for a message or confirmation of a closed connection. */
+  Object heardFromBacklog(Object reply) {
     lock.lock();
     try {
-      channels.told(reply, false);
+      return channels.toldFromBacklog(reply);
     } finally {
       lock.unlock();
     }
@@ -105,7 +102,6 @@ final class Conversation {
     try {
       link = made;
       protocol = made.protocol();
-      farewellsDue = true;
       channels.renewal().forEach(made::send);
     } catch (JedisConnectionException e) {
       log.debug("a subscription was interrupted again", e); // its reader finds that out too
@@ -123,9 +119,8 @@ final class Conversation {
     lock.lock();
     try {
       link = null;
-      farewellsDue = false;
-      ownReplies.removeIf(PubSubReplies::isEvent); // Untold farewells are computed again.
-      dueReplies.forEach(due -> due.ifPresent(ownReplies::add));
+      channels.interrupted();
+      dueReplies.stream().filter(due -> due.reply().isPresent()).forEach(ownReplies::add);
       dueReplies.clear();
       return !channels.believesNothing();
     } finally {
@@ -137,7 +132,7 @@ final class Conversation {
   boolean isConfirmed() {
     lock.lock();
     try {
-      return link != null && channels.isConfirmed();
+      return link != null && channels.isConfirmed() && !channels.owesOwnReply();
     } finally {
       lock.unlock();
     }
@@ -157,11 +152,9 @@ final class Conversation {
   boolean endsHere(boolean closed) {
     lock.lock();
     try {
-      if (closed) {
+      ended |= closed; // Otherwise a listener that subscribes in onUnsubscribe would never end.
+      if (closed || channels.wantsNothing()) {
         channels.wantNothing();
-      }
-      if (channels.wantsNothing()) {
-        ownReplies.addAll(channels.farewells());
       }
       return channels.wantsNothing();
     } finally {
@@ -178,11 +171,11 @@ final class Conversation {
       }
       channels.asked(command);
       if (PubSubReplies.isAwaited(command)) {
-        Optional<Object> due = PubSubReplies.toldOf(command, protocol);
+        Due due = new Due(PubSubReplies.toldOf(command, protocol), channels.position());
         if (link != null) {
           dueReplies.add(due);
-        } else {
-          due.ifPresent(ownReplies::add);
+        } else if (due.reply().isPresent()) {
+          ownReplies.add(due);
         }
       }
       if (link != null) {

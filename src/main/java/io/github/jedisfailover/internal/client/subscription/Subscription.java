@@ -166,12 +166,12 @@ public final class Subscription extends Connection {
       connectOnce();
     }
     Object reply = backlog.next();
-    if (reply != null) {
-      interrupted = true; // Even the listener's first confirmation may be in the backlog.
-      conversation.heardFromBacklog(reply);
-      context.following().messageReceived();
+    if (reply == null) {
+      return null;
     }
-    return reply;
+    interrupted = true; // Even the listener's first confirmation may be in the backlog.
+    context.following().messageReceived();
+    return conversation.heardFromBacklog(reply);
   }
 
   /** Returns null if this step has produced nothing for the listener. */

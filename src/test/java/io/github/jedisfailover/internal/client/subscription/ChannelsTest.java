@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
@@ -19,8 +21,12 @@ class ChannelsTest {
     channels.asked(new CommandArguments(command).addObjects((Object[]) names));
   }
 
-  private void tell(Command word, String name) {
-    channels.told(Arrays.asList(bytes(word.name().toLowerCase(Locale.ROOT)), bytes(name), 1L));
+  private Object tell(Command word, String name) {
+    return channels.told(reply(word, name));
+  }
+
+  private static Object reply(Command word, String name) {
+    return Arrays.asList(bytes(word.name().toLowerCase(Locale.ROOT)), bytes(name), 1L);
   }
 
   private static byte[] bytes(String text) {
@@ -40,7 +46,8 @@ class ChannelsTest {
   }
 
   private List<String> farewells() {
-    return channels.farewells().stream()
+    return Stream.generate(channels::ownReply)
+        .takeWhile(Objects::nonNull)
         .map(reply -> (List<?>) reply)
         .map(parts -> text(parts.get(0)) + " " + text(parts.get(1)) + " " + parts.get(2))
         .toList();
@@ -84,7 +91,7 @@ class ChannelsTest {
     ask(Command.UNSUBSCRIBE, "a");
     assertThat(farewells()).containsExactly("unsubscribe a 1");
     channels.wantNothing();
-    assertThat(farewells()).containsExactly("unsubscribe a 1", "unsubscribe b 0");
+    assertThat(farewells()).containsExactly("unsubscribe b 0");
   }
 
   @Test
@@ -92,6 +99,39 @@ class ChannelsTest {
     ask(Command.SUBSCRIBE, "a");
     ask(Command.UNSUBSCRIBE, "a");
     assertThat(channels.wantsNothing()).isTrue();
-    assertThat(farewells()).containsExactly("unsubscribe a 0");
+    assertThat(farewells()).containsExactly("subscribe a 1", "unsubscribe a 0");
+  }
+
+  @Test
+  void aMessageDoesNotOvertakeTheConfirmationOfItsChannel() {
+    ask(Command.PSUBSCRIBE, "p*");
+    ask(Command.SUBSCRIBE, "a");
+    Object message = List.of(bytes("message"), bytes("a"), bytes("text"));
+    assertThat(renewal()).containsExactly("SUBSCRIBE a", "PSUBSCRIBE p*");
+    assertThat(tell(Command.SUBSCRIBE, "a")).isNull();
+    assertThat(farewells()).isEmpty();
+    assertThat(channels.told(message)).isNull();
+    assertThat(tell(Command.PSUBSCRIBE, "p*")).isNull();
+    assertThat(farewells()).containsExactly("psubscribe p* 1", "subscribe a 2");
+    assertThat(channels.told(message)).isSameAs(message);
+  }
+
+  @Test
+  void aBacklogThatEndsWithinACommandLeavesTheOtherReplies() {
+    ask(Command.SUBSCRIBE, "a", "b", "c");
+    List.of("a", "b", "c").forEach(name -> tell(Command.SUBSCRIBE, name));
+    ask(Command.UNSUBSCRIBE);
+    List<?> first = (List<?>) channels.toldFromBacklog(reply(Command.UNSUBSCRIBE, "c"));
+    assertThat(text(first.get(1)) + " " + first.get(2)).isEqualTo("a 2");
+    assertThat(farewells()).containsExactly("unsubscribe b 1", "unsubscribe c 0");
+  }
+
+  @Test
+  void theLoopOutlastsAChangeOfItsOnlyChannel() {
+    ask(Command.SUBSCRIBE, "a");
+    tell(Command.SUBSCRIBE, "a");
+    ask(Command.UNSUBSCRIBE, "a");
+    ask(Command.SUBSCRIBE, "b");
+    assertThat(farewells()).containsExactly("unsubscribe a 1");
   }
 }
