@@ -36,12 +36,14 @@ final class SpringHints implements RuntimeHintsRegistrar {
 
   private static final String CONNECTION = "org.springframework.data.redis.connection.";
 
-  private static final Map<String, String> FIELDS =
+  private static final Map<String, List<String>> FIELDS =
       Map.of(
           CONNECTION + "lettuce.LettuceConnectionFactory",
-          "configuration",
+          List.of("configuration"),
           FixedAddresses.REDISSON_FACTORY,
-          "redisson");
+          List.of("redisson"),
+          ListenerContainerAutoConfiguration.CONTAINER,
+          List.of("subscriptionExecutor", "taskExecutor"));
 
   /** Each of these interfaces has a proxy, which may pass on a call by reflection. */
   private static final List<String> PROXIES =
@@ -62,8 +64,9 @@ final class SpringHints implements RuntimeHintsRegistrar {
     ReflectionHints reflection = hints.reflection();
     TYPES.forEach(name -> reflection.registerTypeIfPresent(loader, name));
     FIELDS.forEach(
-        (name, field) ->
-            reflection.registerTypeIfPresent(loader, name, type -> type.withField(field)));
+        (name, fields) ->
+            reflection.registerTypeIfPresent(
+                loader, name, type -> fields.forEach(type::withField)));
     METHODS.forEach(
         (name, methods) ->
             Reflective.type(name).stream()
