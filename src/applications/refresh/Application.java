@@ -4,6 +4,8 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -21,6 +23,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.data.redis.config.annotation.web.http.RedisHttpSessionConfiguration;
+import redis.clients.jedis.JedisPubSub;
 
 /** Moves its client to the next database with each refresh, while another thread uses it. */
 @SpringBootApplication
@@ -52,6 +55,7 @@ public class Application {
       }
       done.set(true);
       load.join();
+      refreshDuringEndlessCalls(context);
       refresh(context, "nonsense");
       System.out.println("INVALID " + health(context));
       refresh(context, 0);
@@ -64,6 +68,32 @@ public class Application {
         .getPropertySources()
         .addFirst(new MapPropertySource("next", Map.of("jedis-failover.database", database)));
     context.getBean(ContextRefresher.class).refresh();
+  }
+
+  /** No other caller ends these calls by asking for the next client. */
+  private static void refreshDuringEndlessCalls(ConfigurableApplicationContext context)
+      throws Exception {
+    RedisFailoverClient client = context.getBean(RedisFailoverClient.class);
+    CountDownLatch subscribed = new CountDownLatch(1);
+    JedisPubSub listener =
+        new JedisPubSub() {
+          @Override
+          public void onSubscribe(String channel, int count) {
+            subscribed.countDown();
+          }
+        };
+    Thread subscriber = new Thread(() -> client.subscribe(listener, "news"));
+    Thread consumer = new Thread(new FutureTask<>(() -> client.blpop(0, "jobs")));
+    subscriber.start();
+    consumer.start();
+    subscribed.await();
+    while (!client.info("clients").contains("blocked_clients:1")) {
+      Thread.sleep(10);
+    }
+    refresh(context, REFRESHES);
+    subscriber.join();
+    consumer.join();
+    System.out.println("ENDLESS calls ended");
   }
 
   private static Object health(ConfigurableApplicationContext context) throws Exception {

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.client.execution.adapter.RoutedCommands;
 import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
 import io.github.jedisfailover.internal.client.execution.batch.BatchReplay;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.subscription.Subscription;
 import redis.clients.jedis.BinaryJedisPubSub;
 import redis.clients.jedis.CommandKeyArgumentPreProcessor;
@@ -24,6 +25,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
  */
 public abstract class CommonJedis extends UnifiedJedis {
   private final CallContext context;
+  private final CallsInFlight calls;
   private volatile CommandKeyArgumentPreProcessor keys;
   private volatile JsonObjectMapper mapper;
   private volatile int dialect;
@@ -36,12 +38,19 @@ public abstract class CommonJedis extends UnifiedJedis {
       CommandExecutor executor,
       ConnectionProvider provider,
       BatchExecutor batches,
-      JedisClientConfig config) {
+      JedisClientConfig config,
+      CallsInFlight calls) {
     super(
         new RoutedCommands(
-            context, executor, provider, new BatchReplay(batches), config.getRedisProtocol()),
+            context,
+            executor,
+            provider,
+            new BatchReplay(batches),
+            config.getRedisProtocol(),
+            calls),
         config.getRedisProtocol());
     this.context = context;
+    this.calls = calls;
     JedisFeatures.treatAsConfigured(this, config);
   }
 
@@ -49,11 +58,12 @@ public abstract class CommonJedis extends UnifiedJedis {
   protected CommonJedis() {
     super((ConnectionProvider) null, RedisProtocol.RESP2);
     this.context = null;
+    this.calls = null;
   }
 
   /** A connection for one subscription; to be closed when it ends. */
   private Connection subscription(Object listener) {
-    return Subscription.open(context, listener);
+    return Subscription.open(context, calls, listener);
   }
 
   /**

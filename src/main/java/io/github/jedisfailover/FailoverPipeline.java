@@ -2,6 +2,7 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
 import io.github.jedisfailover.internal.client.execution.batch.QueuedCommand;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class FailoverPipeline extends AbstractPipeline {
   private static final long MOST_BYTES = 8 << 20;
 
   private final BatchExecutor batches;
+  private final CallsInFlight calls;
   private final int maxBuffered;
   private final List<QueuedCommand<?>> sinceSync = new ArrayList<>();
   private int done;
@@ -69,14 +71,17 @@ public final class FailoverPipeline extends AbstractPipeline {
   private boolean sentWrites;
   private boolean buffersWrites;
   private boolean sentWritesSinceSync;
+  private boolean inFlight; // From its first command until the next sync.
   private boolean closed;
 
-  FailoverPipeline(CommandObjects commands, BatchExecutor batches, int maxBuffered) {
+  FailoverPipeline(
+      CommandObjects commands, BatchExecutor batches, CallsInFlight calls, int maxBuffered) {
     super(commands);
     if (maxBuffered < 1 || maxBuffered > 1_000_000) {
       throw new IllegalArgumentException("maxBuffered must be 1..1000000, was " + maxBuffered);
     }
     this.batches = batches;
+    this.calls = calls;
     this.maxBuffered = maxBuffered;
   }
 
@@ -96,6 +101,10 @@ public final class FailoverPipeline extends AbstractPipeline {
     QueuedCommand<T> queued = batches.queue(command);
     wrote |= !queued.reads();
     buffersWrites |= !queued.reads();
+    if (!inFlight) {
+      inFlight = true;
+      calls.add(1);
+    }
     sinceSync.add(queued);
     bytes += size(command.getArguments());
     if (sinceSync.size() - done >= maxBuffered || bytes >= MOST_BYTES) {
@@ -115,6 +124,10 @@ public final class FailoverPipeline extends AbstractPipeline {
     try {
       send();
     } finally {
+      if (inFlight) {
+        inFlight = false;
+        calls.add(-1);
+      }
       sentWritesSinceSync = false;
       sinceSync.clear();
       done = 0;

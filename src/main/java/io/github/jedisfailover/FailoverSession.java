@@ -43,7 +43,8 @@ public class FailoverSession extends CommonJedis {
         runtime.views().reading(policy, state),
         connections,
         runtime.views().batches(state),
-        runtime.clientConfig());
+        runtime.clientConfig(),
+        runtime.calls());
     this.runtime = runtime;
     this.state = state;
     this.connections = connections;
@@ -74,7 +75,8 @@ public class FailoverSession extends CommonJedis {
    * @throws IllegalArgumentException if out of range
    */
   public FailoverPipeline pipelined(int maxBuffered) {
-    return new FailoverPipeline(commandObjects, runtime.views().batches(state), maxBuffered);
+    return new FailoverPipeline(
+        commandObjects, runtime.views().batches(state), runtime.calls(), maxBuffered);
   }
 
   /** As {@link RedisFailoverClient#transaction(boolean)}. */

@@ -184,7 +184,8 @@ public class JedisFailoverPool extends JedisPool {
       super.close();
       throw e;
     }
-    objects.open(runtime.context());
+    objects.open(runtime.context(), runtime.calls());
+    runtime.calls().include(this::getNumActive);
     Consumer<Jedis> giveBack = super::returnObject;
     loans =
         new JedisLoans(

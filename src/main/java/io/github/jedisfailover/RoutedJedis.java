@@ -27,7 +27,13 @@ public abstract class RoutedJedis extends CommonJedis {
   private final View view;
 
   RoutedJedis(ClientRuntime runtime, View view, ConnectionProvider provider) {
-    super(view.context(), view.executor(), provider, view.batches(), runtime.clientConfig());
+    super(
+        view.context(),
+        view.executor(),
+        provider,
+        view.batches(),
+        runtime.clientConfig(),
+        runtime.calls());
     this.runtime = runtime;
     this.view = view;
   }
@@ -81,7 +87,7 @@ public abstract class RoutedJedis extends CommonJedis {
    * @throws IllegalArgumentException if out of range
    */
   public FailoverPipeline pipelined(int maxBuffered) {
-    return new FailoverPipeline(commandObjects, view.batches(), maxBuffered);
+    return new FailoverPipeline(commandObjects, view.batches(), runtime.calls(), maxBuffered);
   }
 
   /**

@@ -31,6 +31,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurabilityGu
 import io.github.jedisfailover.internal.client.execution.marking.MarkerCleanup;
 import io.github.jedisfailover.internal.client.execution.marking.MarkerKeys;
 import io.github.jedisfailover.internal.client.execution.route.Routes;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.observe.Observation;
 import io.github.jedisfailover.internal.client.observe.Parts;
 import io.github.jedisfailover.internal.client.observe.jmx.JmxRegistration;
@@ -71,6 +72,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final Observation observation;
   private final MonotonicClock clock = MonotonicClock.SYSTEM;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final CallsInFlight calls = new CallsInFlight(closed::get);
   private final SettledProtocol protocol;
   private final DaemonThreads threads;
   private final EventDispatcher events;
@@ -167,7 +169,10 @@ public final class ClientRuntime implements AutoCloseable {
             new BatchReplay(own.batches()),
             own.transactions()::deferred,
             clientConfig().getRedisProtocol(),
+            calls,
             this::close);
+    calls.include(() -> routes.pools().mapToInt(this::callsAt).sum());
+    calls.include(observation.calls().parking()::count);
     pools.reapplyWith(() -> hub.inStep(this::route));
     settings.takenBy(this::changed);
     observation.of(
@@ -181,6 +186,12 @@ public final class ClientRuntime implements AutoCloseable {
             cache,
             closed::get,
             this::threadProblems));
+  }
+
+  private int callsAt(NodePool pool) {
+    return pool.jedisPool().getNumActive()
+        + pool.jedisPool().getNumWaiters()
+        + pool.sharing().busyConnections(pool, clock.nanos());
   }
 
   private List<String> threadProblems() {
@@ -381,6 +392,10 @@ public final class ClientRuntime implements AutoCloseable {
 
   public MasterConnectionProvider provider() {
     return provider;
+  }
+
+  public CallsInFlight calls() {
+    return calls;
   }
 
   public ReadFrom readFrom() {

@@ -64,8 +64,8 @@ class RefreshIT {
       String log = process.awaitExit(0);
 
       assertThat(log)
-          .doesNotContain("Cannot create the client", "BindException")
-          .contains("INVALID DOWN");
+          .doesNotContain("Cannot create the client", "BindException", "INTERRUPTED")
+          .contains("ENDLESS calls ended", "INVALID DOWN");
       assertThat(log.lines().filter(line -> line.startsWith("STATE ")))
           .hasSize(12)
           .allMatch(line -> line.matches("STATE (UP|DEGRADED) with 4 gauges"));

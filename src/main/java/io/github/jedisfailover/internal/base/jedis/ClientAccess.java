@@ -5,6 +5,7 @@ import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
@@ -41,4 +42,27 @@ public interface ClientAccess {
   RedisProtocol protocol();
 
   boolean isClosed();
+
+  Calls callsInFlight();
+
+  /** Is the factory of a {@code JedisFailoverPool}, which has no connection provider. */
+  interface CallSource {
+    Calls callsInFlight();
+  }
+
+  /** The client's calls in flight, for which a refresh waits. Subscriptions are no calls. */
+  interface Calls {
+    /** Counts work that has no connection yet, or with a negative number its end. */
+    void add(int change);
+
+    /** Returns an estimate, because several counters are read one after the other. */
+    long count();
+
+    /**
+     * Waits until no call is in flight, the limit has passed or the thread is interrupted.
+     *
+     * @param more returns whether the caller knows of further calls
+     */
+    void await(Duration limit, BooleanSupplier more);
+  }
 }

@@ -84,4 +84,9 @@ public final class Multiplexing {
     return "%d calls in %d batches; %d more were eligible but used the pool"
         .formatted(calls.sum(), batches.sum(), pooled.sum());
   }
+
+  /** Returns how many of the pool's shared connections have calls. */
+  public int busyConnections(NodePool pool, long now) {
+    return (int) pool.allShared().filter(shared -> shared.idleNanos(now) <= 0).count();
+  }
 }

@@ -7,12 +7,14 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -37,6 +39,8 @@ public final class Subscription extends Connection {
   private static final long PROBE_WAIT_NANOS = 250_000_000;
 
   private final CallContext context;
+  private final CallsInFlight calls;
+  private final AtomicBoolean counted = new AtomicBoolean();
   private final NodeSearch search;
   private final Object listener;
   private final boolean byReadFrom;
@@ -56,7 +60,8 @@ public final class Subscription extends Connection {
   private long gapSince;
   private boolean interrupted;
 
-  private Subscription(CallContext context, Object listener) {
+  private Subscription(CallContext context, CallsInFlight calls, Object listener) {
+    this.calls = calls;
     this.context = context;
     this.search = new NodeSearch(context);
     this.listener = listener;
@@ -70,13 +75,21 @@ public final class Subscription extends Connection {
   }
 
   /** The listener's first read connects, so that it can unsubscribe while there is no master. */
-  public static Connection open(CallContext context, Object listener) {
-    return new Subscription(context, listener);
+  public static Connection open(CallContext context, CallsInFlight calls, Object listener) {
+    return new Subscription(context, calls, listener);
+  }
+
+  /** The client's counters take a subscription for a call while it awaits or has a connection. */
+  private void countedAsCall(boolean now) {
+    if (counted.getAndSet(now) != now) {
+      calls.add(now ? -1 : 1);
+    }
   }
 
   /** Unlike a reconnection, the first connection has the deadline of a call. */
   private void start(BooleanSupplier cancelled) {
     started = true;
+    countedAsCall(true);
     search.runUnless(cancelled, BORROW, intent(), turn, (node, rounds) -> connect(node));
     if (protocol != RedisProtocol.RESP3 && isTokenBasedAuthenticationEnabled()) {
       throw new JedisException(
@@ -94,6 +107,7 @@ public final class Subscription extends Connection {
       throw e;
     }
     heartbeat.reset(context.clock().nanos());
+    countedAsCall(true);
     lane = node;
     protocol = made.protocol();
     conversation.continueOn(made);
@@ -220,6 +234,7 @@ public final class Subscription extends Connection {
     }
     interrupted |= conversation.interrupted();
     broken.close();
+    countedAsCall(false);
     boolean moved = moves;
     moves = false;
     if (!moved && !context.closed().getAsBoolean()) {
@@ -331,5 +346,6 @@ public final class Subscription extends Connection {
   public void close() {
     backlog.clear(); // The listener keeps its reference to this connection.
     conversation.end();
+    countedAsCall(false);
   }
 }

@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.NodeDialler;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -27,7 +29,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * long as that node is what the pool is for. Never waits for a node to appear: inside of Commons
  * Pool that would hold up whoever waits for the same room.
  */
-public final class JedisObjects implements PooledObjectFactory<Jedis> {
+public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAccess.CallSource {
   private static final Log log = Log.of(JedisObjects.class);
 
   private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
@@ -37,12 +39,19 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
 
   private final AtomicInteger turns = new AtomicInteger();
   private volatile CallContext context;
+  private volatile CallsInFlight calls;
   private volatile NodeSearch search;
 
   /** The pool exists before what it needs; until then nothing is made. */
-  public void open(CallContext context) {
+  public void open(CallContext context, CallsInFlight calls) {
+    this.calls = calls;
     this.context = context;
     this.search = new NodeSearch(context);
+  }
+
+  @Override
+  public CallsInFlight callsInFlight() {
+    return calls;
   }
 
   @Override
@@ -70,6 +79,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       throw e;
     }
     made.fallbackUntil = context.clock().nanos() + (isFirstChoice(made) ? 0 : FALLBACK_NANOS);
+    made.connection.leftovers().onSubscribe(() -> calls.exclude(made.connection));
     if (node.isReplica()) {
       context.touches().watch(made.connection);
     }

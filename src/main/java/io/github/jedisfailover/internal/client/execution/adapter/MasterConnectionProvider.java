@@ -4,8 +4,10 @@ import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.jedis.TransactionConnection;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
@@ -32,6 +34,7 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   private final RedisProtocol protocol;
   private final PipelineReplay next;
   private final Supplier<AbstractTransaction> deferred;
+  private final CallsInFlight calls;
   private final Runnable onClose;
 
   /**
@@ -48,6 +51,7 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
       PipelineReplay next,
       Supplier<AbstractTransaction> deferred,
       RedisProtocol protocol,
+      CallsInFlight calls,
       Runnable onClose) {
     super(new MasterLoans(connections::getConnection), MasterLoans.config());
     this.connections = connections;
@@ -55,6 +59,7 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
     this.commands = new RoutingConnection(executor);
     this.next = next;
     this.deferred = deferred;
+    this.calls = calls;
     this.onClose = onClose;
   }
 
@@ -63,7 +68,9 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
     if (SpringCalls.MULTI.isMarked()) {
       return new TransactionConnection(deferred.get());
     }
-    return next.installOn(connections.getConnection());
+    NodeConnection lent = connections.getConnection();
+    lent.leftovers().onSubscribe(() -> calls.exclude(lent));
+    return next.installOn(lent);
   }
 
   /** For one command, whole. */
@@ -110,6 +117,11 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   @Override
   public RedisProtocol protocol() {
     return protocol;
+  }
+
+  @Override
+  public CallsInFlight callsInFlight() {
+    return calls;
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
@@ -30,6 +31,7 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   private final PipelineReplay replay;
   private final Connection commands;
   private final RedisProtocol protocol;
+  private final CallsInFlight calls;
 
   /**
    * @param executor is closed together with this provider
@@ -39,7 +41,9 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
       CommandExecutor executor,
       ConnectionProvider connections,
       PipelineReplay replay,
-      RedisProtocol protocol) {
+      RedisProtocol protocol,
+      CallsInFlight calls) {
+    this.calls = calls;
     this.context = context;
     this.executor = executor;
     this.connections = connections;
@@ -97,6 +101,11 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   @Override
   public RedisProtocol protocol() {
     return protocol;
+  }
+
+  @Override
+  public CallsInFlight callsInFlight() {
+    return calls;
   }
 
   @Override

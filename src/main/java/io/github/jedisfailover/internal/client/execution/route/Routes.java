@@ -14,6 +14,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The route table in force. Written under the hub's lock, read without any. */
 public final class Routes implements RouteSource {
@@ -75,6 +76,11 @@ public final class Routes implements RouteSource {
   /** Returns the policy by which routes are planned. */
   ReadFrom planned(ReadFrom policy) {
     return singleServer ? ReadFrom.MASTER : policy;
+  }
+
+  /** Returns the pools of the nodes that serve calls. */
+  public Stream<NodePool> pools() {
+    return lanes.byNode().values().stream().map(Lane::pool);
   }
 
   Lanes lanes() {

@@ -24,6 +24,7 @@ public final class DirtyState {
   private enum Effect {
     /** Changes the connection permanently, or may leave messages and replies in flight. */
     LASTS,
+    SUBSCRIBES,
     UNSUBSCRIBES,
     SELECTS,
     WATCHES,
@@ -45,7 +46,7 @@ public final class DirtyState {
 
   static {
     put(Effect.LASTS, "AUTH", "HELLO", "RESET", "QUIT", "MONITOR", "SYNC", "PSYNC");
-    put(Effect.LASTS, "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE");
+    put(Effect.SUBSCRIBES, "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE");
     put(Effect.UNSUBSCRIBES, "UNSUBSCRIBE", "PUNSUBSCRIBE", "SUNSUBSCRIBE");
     put(Effect.SELECTS, "SELECT");
     put(Effect.WATCHES, "WATCH");
@@ -66,6 +67,7 @@ public final class DirtyState {
   private boolean selected;
   private boolean watching;
   private boolean queueing;
+  private Runnable onSubscribe = () -> {};
 
   private static void put(Effect effect, String... names) {
     for (String name : names) {
@@ -91,6 +93,11 @@ public final class DirtyState {
     return effect(command) == Effect.UNSUBSCRIBES;
   }
 
+  /** Sets an action that runs before each command that subscribes. */
+  public void onSubscribe(Runnable action) {
+    onSubscribe = action;
+  }
+
   void sent(CommandArguments command) {
     Effect effect = effect(command);
     if (effect == null) {
@@ -98,6 +105,10 @@ public final class DirtyState {
     }
     switch (effect) {
       case LASTS, UNSUBSCRIBES -> lasting = true;
+      case SUBSCRIBES -> {
+        lasting = true;
+        onSubscribe.run();
+      }
       case SELECTS -> selected = true;
       case WATCHES -> watching = true;
       case UNWATCHES -> watching = false;
