@@ -87,6 +87,13 @@ final class DerivedFactory extends FailoverConnectionFactory {
     }
   }
 
+  @Override
+  public Compatibility getCompatibility() {
+    return behind(bean)
+        .map(FailoverConnectionFactory::getCompatibility)
+        .orElse(Compatibility.JEDIS);
+  }
+
   UnifiedJedis view(UnifiedJedis client) {
     View known = last;
     if (known == null || !known.client().equals(client)) {

@@ -7,10 +7,12 @@ import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.support.ScopeNotActiveException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -81,10 +83,11 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
     }
     UnifiedJedis target = target();
     UnifiedJedis used = FailFastScope.apply(caller == null ? target : caller.view(target));
+    Translation translation = Translation.of(compatibility, used);
     TranslatingConnection connection =
         TAKES_CLIENT
-            ? new FailoverConnection(used)
-            : new TranslatingConnection(new JedisOverClient(used));
+            ? new FailoverConnection(used, translation)
+            : new JedisObjectConnection(new JedisOverClient(used), translation);
     if (Proxies.isDynamic(client)) {
       ClientAccess.of(target).ifPresent(connection::failSubscriptionsAfter);
     }
@@ -103,6 +106,15 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
   /** Returns the driver that connections imitate. The default is {@link Compatibility#JEDIS}. */
   public Compatibility getCompatibility() {
     return compatibility;
+  }
+
+  /** Translates the exceptions of a {@code @Repository} that calls the client itself. */
+  @Override
+  public @Nullable DataAccessException translateExceptionIfPossible(RuntimeException failure) {
+    DataAccessException translated = super.translateExceptionIfPossible(failure);
+    return translated == null || translated == failure
+        ? translated
+        : Translation.untimed(getCompatibility()).revise(translated, false);
   }
 
   /** A listener container retries only after a connection failure. */

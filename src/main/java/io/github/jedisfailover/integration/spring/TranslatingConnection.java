@@ -1,12 +1,9 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
-import io.github.jedisfailover.internal.base.text.ServerError;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -16,22 +13,25 @@ import org.springframework.data.redis.connection.jedis.JedisConnection;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Throws Spring's exceptions from the methods where Spring Data lets those of Jedis through. */
 @NullMarked
-class TranslatingConnection extends JedisConnection {
+abstract class TranslatingConnection extends JedisConnection {
+  final Translation translation;
   private @Nullable ClientAccess replaceable;
+  private boolean resumable;
 
   /** Spring Data has this constructor since 4.1. */
-  TranslatingConnection(UnifiedJedis client) {
+  TranslatingConnection(UnifiedJedis client, Translation translation) {
     super(client);
+    this.translation = translation;
   }
 
   @SuppressWarnings("removal") // Only Spring Data up to 4.0 gets here.
-  TranslatingConnection(Jedis jedis) {
+  TranslatingConnection(Jedis jedis, Translation translation) {
     super(jedis);
+    this.translation = translation;
   }
 
   /**
@@ -55,7 +55,11 @@ class TranslatingConnection extends JedisConnection {
   private void subscribed(Runnable subscription) {
     RuntimeException failure = null;
     try {
-      subscription.run();
+      resumable(
+          () -> {
+            subscription.run();
+            return subscription;
+          });
     } catch (RuntimeException e) {
       failure = e;
     }
@@ -93,6 +97,11 @@ class TranslatingConnection extends JedisConnection {
   }
 
   @Override
+  public void discard() {
+    translated(super::discard);
+  }
+
+  @Override
   public void select(int database) {
     translated(() -> super.select(database));
   }
@@ -107,7 +116,7 @@ class TranslatingConnection extends JedisConnection {
     try {
       return super.closePipeline();
     } catch (JedisException e) {
-      throw convertJedisAccessException(e);
+      throw translation.ofPipeline(convertJedisAccessException(e));
     }
   }
 
@@ -125,21 +134,21 @@ class TranslatingConnection extends JedisConnection {
     }
   }
 
-  /** Jedis' own transactions report a demotion as an error that Spring takes for a wrong call. */
-  @Override
-  protected DataAccessException convertJedisAccessException(Exception failure) {
-    return super.convertJedisAccessException(
-        wasAbortedByDemotion(failure)
-            ? new NotAppliedException(
-                "The transaction was not applied, because its node is no longer the master",
-                failure)
-            : failure);
+  /**
+   * Runs a call after whose timeout Spring must see a connection failure, or it would not resume.
+   */
+  final <T extends @Nullable Object> T resumable(Supplier<T> call) {
+    resumable = true;
+    try {
+      return call.get();
+    } finally {
+      resumable = false;
+    }
   }
 
-  private static boolean wasAbortedByDemotion(Exception failure) {
-    return failure instanceof JedisDataException
-        && String.valueOf(failure.getMessage()).startsWith("EXECABORT")
-        && Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
-            .anyMatch(error -> ServerError.mentionsDemotion(error.getMessage()));
+  @Override
+  protected DataAccessException convertJedisAccessException(Exception failure) {
+    return translation.revise(
+        super.convertJedisAccessException(Translation.explain(failure)), resumable);
   }
 }

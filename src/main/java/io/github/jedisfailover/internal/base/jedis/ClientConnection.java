@@ -47,6 +47,7 @@ final class ClientConnection extends Connection {
   private @Nullable CommandArguments unsent; // The client runs it when its reply is read.
   private @Nullable Connection borrowed;
   private int pendingReplies;
+  private @Nullable CommandEdit edit;
 
   ClientConnection(UnifiedJedis client) {
     super(
@@ -101,8 +102,13 @@ final class ClientConnection extends Connection {
     }
   }
 
+  void edit(@Nullable CommandEdit next) {
+    edit = next;
+  }
+
   @Override
-  public <T> @Nullable T executeCommand(CommandObject<T> command) {
+  public <T> @Nullable T executeCommand(CommandObject<T> given) {
+    CommandObject<T> command = edit == null ? given : edit.apply(given);
     return goesToClient(command.getArguments())
         ? onClient(command)
         : borrowed().executeCommand(command);
@@ -128,7 +134,11 @@ final class ClientConnection extends Connection {
   }
 
   @Override
-  public void sendCommand(CommandArguments command) {
+  public void sendCommand(CommandArguments given) {
+    CommandArguments command =
+        edit == null
+            ? given
+            : edit.apply(new CommandObject<>(given, BuilderFactory.RAW_OBJECT)).getArguments();
     if (goesToClient(command)) {
       unsent = command;
     } else {

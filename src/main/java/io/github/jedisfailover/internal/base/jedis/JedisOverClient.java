@@ -25,6 +25,14 @@ public final class JedisOverClient extends Jedis {
     this.client = client;
   }
 
+  /**
+   * Edits the following commands, until this method is called with null. In a pipeline or
+   * transaction, a command keeps its builder.
+   */
+  public void edit(@Nullable CommandEdit edit) {
+    ((ClientConnection) connection).edit(edit);
+  }
+
   /** Returns the raw reply in its RESP2 form, which is the only one that those libraries know. */
   @Override
   public @Nullable Object sendCommand(ProtocolCommand command, byte[]... arguments) {

@@ -1,24 +1,27 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
+import io.github.jedisfailover.internal.base.jedis.CommandBuilders;
+import io.github.jedisfailover.internal.base.jedis.CommandEdit;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
-/** Forwards commands to another pipeline, and converts their raw replies to the RESP2 form. */
+/** Edits each command, and forwards it to another pipeline. */
 @NullMarked
-final class RawPipeline extends AbstractPipeline {
+final class EditedPipeline extends AbstractPipeline {
   private final AbstractPipeline pipeline;
+  private final CommandEdit edit;
 
-  RawPipeline(AbstractPipeline pipeline) {
-    super(null); // This class builds no commands.
+  EditedPipeline(AbstractPipeline pipeline, CommandEdit edit) {
+    super(CommandBuilders.of(pipeline));
+    this.edit = edit;
     this.pipeline = pipeline;
   }
 
   @Override
   protected <T> Response<T> appendCommand(CommandObject<T> command) {
-    return pipeline.executeCommand(Resp2Replies.of(command));
+    return pipeline.executeCommand(edit.apply(command));
   }
 
   @Override

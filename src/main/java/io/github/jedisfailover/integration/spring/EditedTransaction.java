@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
+import io.github.jedisfailover.internal.base.jedis.CommandBuilders;
+import io.github.jedisfailover.internal.base.jedis.CommandEdit;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -8,19 +9,21 @@ import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
-/** Forwards commands to another transaction, and converts their raw replies to the RESP2 form. */
+/** Edits each command, and forwards it to another transaction. */
 @NullMarked
-final class RawTransaction extends AbstractTransaction {
+final class EditedTransaction extends AbstractTransaction {
   private final AbstractTransaction transaction;
+  private final CommandEdit edit;
 
-  RawTransaction(AbstractTransaction transaction) {
-    super(null); // This class builds no commands.
+  EditedTransaction(AbstractTransaction transaction, CommandEdit edit) {
+    super(CommandBuilders.of(transaction));
+    this.edit = edit;
     this.transaction = transaction;
   }
 
   @Override
   protected <T> Response<T> appendCommand(CommandObject<T> command) {
-    return transaction.executeCommand(Resp2Replies.of(command));
+    return transaction.executeCommand(edit.apply(command));
   }
 
   @Override

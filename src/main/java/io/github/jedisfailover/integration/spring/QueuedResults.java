@@ -1,0 +1,103 @@
+package io.github.jedisfailover.integration.spring;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.data.redis.connection.FutureResult;
+import org.springframework.data.redis.connection.jedis.JedisConnection;
+import org.springframework.util.ReflectionUtils;
+import redis.clients.jedis.Response;
+
+/**
+ * Changes how Spring Data converts the reply to a command in a pipeline or transaction. Spring has
+ * no API for that, and a Jedis builder never receives nil, so this class uses reflection. If a
+ * later version lacks these members, Spring's conversion stays.
+ */
+@NullMarked
+final class QueuedResults {
+  static final String RESULT = JedisConnection.class.getPackageName() + ".JedisResult";
+  static final String IN_PIPELINE = "pipelinedResults";
+  static final String IN_TRANSACTION = "txResults";
+
+  private static final @Nullable Field PIPELINE = field(IN_PIPELINE);
+  private static final @Nullable Field TRANSACTION = field(IN_TRANSACTION);
+  private static final @Nullable Constructor<?> CONSTRUCTOR =
+      Reflective.type(RESULT).map(QueuedResults::constructor).orElse(null);
+
+  private QueuedResults() {}
+
+  /** Converts a reply, which is null for nil. */
+  interface Conversion extends UnaryOperator<@Nullable Object> {}
+
+  /**
+   * @param change receives Spring's conversion for the last queued command, and returns its
+   *     replacement
+   */
+  @SuppressWarnings("unchecked") // The list contains the type that the constructor creates.
+  static void convertLast(CorrectedConnection connection, Function<Conversion, Conversion> change) {
+    Field field = connection.isQueueing() ? TRANSACTION : PIPELINE;
+    if (field == null
+        || CONSTRUCTOR == null
+        || !(ReflectionUtils.getField(field, connection) instanceof List<?> results)) {
+      return;
+    }
+    int position = results.size() - 1;
+    FutureResult<?> last = (FutureResult<?>) results.get(position);
+    Adapter adapter = new Adapter(change.apply(last::convert));
+    ((List<Object>) results)
+        .set(
+            position,
+            BeanUtils.instantiateClass(
+                CONSTRUCTOR,
+                last.getResultHolder(),
+                adapter,
+                connection.convertsResults(),
+                adapter));
+  }
+
+  private static @Nullable Field field(String name) {
+    Field field = ReflectionUtils.findField(JedisConnection.class, name);
+    if (field != null) {
+      ReflectionUtils.makeAccessible(field);
+    }
+    return field;
+  }
+
+  private static @Nullable Constructor<?> constructor(Class<?> type) {
+    try {
+      return ReflectionUtils.accessibleConstructor(
+          type, Response.class, Supplier.class, boolean.class, Converter.class);
+    } catch (NoSuchMethodException e) {
+      return null;
+    }
+  }
+
+  /** Spring calls the supplier for nil, and also after the converter has returned null. */
+  private static final class Adapter
+      implements Converter<Object, @Nullable Object>, Supplier<@Nullable Object> {
+    private final Conversion conversion;
+    private boolean converted;
+
+    Adapter(Conversion conversion) {
+      this.conversion = conversion;
+    }
+
+    @Override
+    public @Nullable Object convert(Object reply) {
+      converted = true;
+      return conversion.apply(reply);
+    }
+
+    @Override
+    public @Nullable Object get() {
+      return converted ? null : conversion.apply(null);
+    }
+  }
+}
