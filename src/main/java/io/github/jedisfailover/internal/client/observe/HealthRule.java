@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
+import io.github.jedisfailover.internal.client.pool.ConsumerLoad;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.metrics.PoolFigures;
@@ -41,6 +42,7 @@ final class HealthRule {
    *
    * @param avoided the replicas that reads use only as their last choice
    * @param shared words on the shared connections of each node
+   * @param consumers the blocking commands and subscriptions of each node
    * @param answersCalls whether calls reach the master although the monitor does not
    * @param inGrace whether an unavailable master may well be healthy: just after startup, a
    *     reconnect or a pause of this JVM. The log waits equally long
@@ -59,6 +61,7 @@ final class HealthRule {
       Opinions opinions,
       List<PoolFigures> pools,
       Map<NodeAddress, String> shared,
+      Map<NodeAddress, ConsumerLoad> consumers,
       boolean answersCalls,
       boolean inGrace,
       String masterTrouble,
@@ -116,6 +119,7 @@ final class HealthRule {
     judgeSynchronization(checked.replication());
     judgeVoters();
     judgeOutlook();
+    judgeConsumers();
     List<String> reasons = new ArrayList<>(down);
     reasons.addAll(degraded);
     return new HealthReport(
@@ -368,6 +372,21 @@ final class HealthRule {
     }
   }
 
+  private void judgeConsumers() {
+    for (NodeView node : seen.topology().nodes()) {
+      ConsumerLoad load = consumersOf(node);
+      if (load.starvesCalls()) {
+        degraded.add(
+            "Calls wait or fail, because blocking commands and subscriptions fill the pool of %s and hold %d connections. Set pool.maxTotal above the number of these consumers, or give them a separate client."
+                .formatted(node.address(), load.connections()));
+      }
+    }
+  }
+
+  private ConsumerLoad consumersOf(NodeView node) {
+    return seen.consumers().getOrDefault(node.address(), ConsumerLoad.NONE);
+  }
+
   private static long voting(Opinions opinions) {
     return opinions.voters().stream().filter(v -> v.answers() && v.votes()).count();
   }
@@ -397,7 +416,16 @@ final class HealthRule {
         avoided(node).map(AvoidReason::cause).orElseGet(() -> stateOf(node))
             + "; "
             + pool
+            + text(consumersOf(node))
             + seen.shared().getOrDefault(node.address(), ""));
+  }
+
+  private static String text(ConsumerLoad load) {
+    return load.connections() == 0
+        ? ""
+        : "; blocking commands and subscriptions hold "
+            + load.connections()
+            + (load.fillsPool() ? " and fill the pool" : "");
   }
 
   private static String text(PoolFigures p) {

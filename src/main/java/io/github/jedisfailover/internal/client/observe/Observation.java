@@ -211,6 +211,7 @@ public final class Observation implements AutoCloseable {
             opinions,
             figures.pools(),
             now.pools().describeShared(),
+            now.pools().consumerLoads(),
             answersCalls(),
             clock.millis() < graceEndMillis,
             topology.master().map(m -> troubleOf(m.address())).orElseGet(calls::rejectedLogin),

@@ -11,7 +11,7 @@ import redis.clients.jedis.Connection;
 /**
  * Closes idle connections beyond {@code maxIdle} periodically instead of when they are returned.
  * Reads rotate among the replicas, so the demand on each pool fluctuates, and Commons Pool would
- * constantly close and reopen the surplus.
+ * constantly close and reopen the surplus. The same applies to consumers that poll in a loop.
  */
 @NullMarked
 final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
@@ -24,17 +24,22 @@ final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
     this.maxIdle = maxIdle;
   }
 
-  /** Installs the trimmer, unless the pool can have no surplus or has a custom eviction policy. */
-  static void closeLater(GenericObjectPoolConfig<Connection> config) {
+  /**
+   * Installs the trimmer, unless the pool can have no surplus or has a custom eviction policy.
+   *
+   * @param allowance how many connections consumers may open beyond {@code maxTotal}
+   */
+  static void closeLater(GenericObjectPoolConfig<Connection> config, int allowance) {
+    int most = config.getMaxTotal() < 0 ? -1 : config.getMaxTotal() + allowance;
     int maxIdle = config.getMaxIdle();
-    boolean limited = maxIdle >= 0 && (config.getMaxTotal() < 0 || maxIdle < config.getMaxTotal());
+    boolean limited = maxIdle >= 0 && (most < 0 || maxIdle < most);
     boolean customPolicy =
         config.getEvictionPolicy() != null
             || !DefaultEvictionPolicy.class.getName().equals(config.getEvictionPolicyClassName());
     if (!limited || customPolicy) {
       return;
     }
-    config.setMaxIdle(config.getMaxTotal());
+    config.setMaxIdle(most);
     config.setEvictionPolicy(new IdleConnectionTrimmer(maxIdle));
     if (config.getDurationBetweenEvictionRuns().compareTo(Duration.ZERO) <= 0) {
       config.setTimeBetweenEvictionRuns(PERIOD);

@@ -95,11 +95,12 @@ final class NodeConnectionPool extends ConnectionPool {
   @Override
   public void returnObject(Connection connection) {
     boolean lent = isBack(connection);
+    boolean consumer = lent && ((NodeConnection) connection).endBlocking();
     try {
       super.returnObject(connection);
     } finally {
       if (lent) {
-        owner.isBack();
+        owner.isBack(consumer);
       }
     }
   }
@@ -108,11 +109,12 @@ final class NodeConnectionPool extends ConnectionPool {
   @Override
   public void invalidateObject(Connection connection, DestroyMode mode) throws Exception {
     boolean lent = isBack(connection);
+    boolean consumer = lent && ((NodeConnection) connection).endBlocking();
     try {
       super.invalidateObject(connection, mode);
     } finally {
       if (lent) {
-        owner.isBack();
+        owner.isBack(consumer);
       }
     }
   }

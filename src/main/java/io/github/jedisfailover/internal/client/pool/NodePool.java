@@ -16,6 +16,7 @@ import io.github.jedisfailover.internal.client.pool.history.LongReads;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
+import io.github.jedisfailover.internal.client.pool.queue.Alternative;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
@@ -68,7 +69,10 @@ public final class NodePool {
   private final List<SharedSlot> slots; // By the ordinal of their use.
   private final FairLoans<Connection> loans;
   private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
-  private final AtomicInteger held = new AtomicInteger();
+  private final AtomicInteger held = new AtomicInteger(); // Consumers that have a connection.
+  private final ConsumerPlaces consumers;
+  private final FilledPoolWatch filled;
+  private final Runnable addConsumer = this::addConsumer;
   private final PoolReplacement replacement;
   private final Retirement retirement;
   private final NodeWaiters waiters;
@@ -81,6 +85,7 @@ public final class NodePool {
    *
    * @param gate asked before each new connection to a master
    * @param config of this pool alone: it is changed here
+   * @param allowance how many blocking commands and subscriptions do not count towards its size
    * @param clock for the age of connections, and for the watch of a master's end; a replica has no
    *     watch, its reads move on
    * @param meter its name and what is measured
@@ -95,6 +100,7 @@ public final class NodePool {
       long generation,
       Supplier<JedisClientConfig> connections,
       GenericObjectPoolConfig<Connection> config,
+      int allowance,
       MonotonicClock clock,
       PoolMeter meter,
       CommandListener witness,
@@ -126,7 +132,7 @@ public final class NodePool {
             meter,
             role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
     maxIdle = config.getMaxIdle();
-    IdleConnectionTrimmer.closeLater(config);
+    IdleConnectionTrimmer.closeLater(config, allowance);
     this.gate = gate;
     pool = new NodeConnectionPool(this, factory, config);
     dialler = new NodeDialler(this, factory);
@@ -135,14 +141,17 @@ public final class NodePool {
     longReads = new LongReads(live.evidence(), clock);
     stalls = new StallWatch(live, this::checkIdleConnection);
     probe = new NodeProbe(this, live, timeouts, clock);
-    loans = new FairLoans<>(pool, pool::take, clock);
+    consumers = new ConsumerPlaces(pool, allowance);
+    loans = new FairLoans<>(pool, consumers::size, pool::take, clock);
+    filled = new FilledPoolWatch(this, consumers, loans, timeouts, clock);
     slots =
         Stream.of(SharedUse.values())
             .map(use -> new SharedSlot(this, factory, live, sharing, clock, use))
             .toList();
-    retirement = new Retirement(pool, live, loans, slots, timeouts);
+    retirement = new Retirement(pool, live, loans, slots, timeouts, filled);
     live.evidence().onExpected(probe::expectReply);
     timeouts.addTimer(probe);
+    timeouts.addTimer(filled);
   }
 
   /** Returns the pool that lent a connection. The connection must come from {@link #borrow()}. */
@@ -190,7 +199,7 @@ public final class NodePool {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection borrow() {
-    return checked(borrowWithin(pool.getMaxWaitDuration(), null));
+    return checked(borrowWithin(pool.getMaxWaitDuration(), null, false));
   }
 
   /**
@@ -201,9 +210,43 @@ public final class NodePool {
    *     {@code null} for yes
    */
   public NodeConnection borrow(Duration maxWait, BooleanSupplier worth) {
+    return checked(borrowWithin(limited(maxWait), worth, false));
+  }
+
+  /** Works like {@link #borrow(Duration, BooleanSupplier)} for a blocking command. */
+  public NodeConnection borrowForConsumer(Duration maxWait, BooleanSupplier worth) {
+    return checked(borrowWithin(limited(maxWait), worth, true));
+  }
+
+  /**
+   * Works like {@link #borrow(Duration, BooleanSupplier)}, but returns null if this shared
+   * connection becomes ready while the caller queues.
+   */
+  public NodeConnection borrowUnlessShared(SharedUse use, Duration maxWait, BooleanSupplier worth) {
+    refuseIfRetired();
+    SharedSlot slot = slots.get(use.ordinal());
+    Alternative shared = new Alternative(() -> !isDemoted() && slot.isReadyForQueued(), worth);
+    Duration wait = limited(maxWait);
+    NodeConnection lent;
+    try {
+      lent = lend(wait, shared, false);
+    } catch (Exception e) {
+      boolean exhausted = FairLoans.isExhausted(e);
+      if (exhausted && wait.compareTo(maxWait) < 0) {
+        shared
+            .getAsBoolean(); // The pool's own limit has ended the wait, and the call has time left.
+      }
+      if (exhausted && shared.isTaken()) {
+        return null;
+      }
+      throw explained(e);
+    }
+    return checked(lent);
+  }
+
+  private Duration limited(Duration maxWait) {
     Duration own = pool.getMaxWaitDuration();
-    return checked(
-        borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth));
+    return own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own;
   }
 
   /** Returns null if the pool stays full for this long, which does not count as a timeout. */
@@ -211,7 +254,7 @@ public final class NodePool {
     refuseIfRetired();
     NodeConnection lent;
     try {
-      lent = lend(maxWait, null);
+      lent = lend(maxWait, null, false);
     } catch (Exception e) {
       if (FairLoans.isExhausted(e)) {
         return null;
@@ -308,23 +351,30 @@ public final class NodePool {
   /**
    * @param maxWait negative for ever
    */
-  private NodeConnection borrowWithin(Duration maxWait, BooleanSupplier worth) {
+  private NodeConnection borrowWithin(Duration maxWait, BooleanSupplier worth, boolean consumer) {
     refuseIfRetired();
     try {
-      return lend(maxWait, worth);
+      return lend(maxWait, worth, consumer);
     } catch (Exception e) {
       throw explained(e);
     }
   }
 
-  private NodeConnection lend(Duration maxWait, BooleanSupplier worth) throws Exception {
+  private NodeConnection lend(Duration maxWait, BooleanSupplier worth, boolean consumer)
+      throws Exception {
     long begin = meter.begin();
     boolean entered = false;
     NodeConnection lent = null;
+    // During the warm-up, consumers queue like all callers, so that they do not connect at once.
+    boolean exempt = consumer && !loans.isHeld() && consumers.tryAdd();
     try {
-      Duration left = loans.enter(maxWait, worth);
+      Duration left = exempt ? maxWait : loans.enter(maxWait, worth);
       entered = true;
       lent = take(left);
+      lent.onBlocking(exempt ? this::consumerConnected : addConsumer);
+      if (consumer) {
+        lent.beginBlocking();
+      }
       meter.lent(lent, begin);
       return lent;
     } catch (OutOfMemoryError e) {
@@ -334,8 +384,27 @@ public final class NodePool {
       throw e;
     } finally {
       if (entered && lent == null) {
-        loans.leave();
+        leave(exempt);
       }
+    }
+  }
+
+  /** Turns a borrower that has a place into a consumer. */
+  private void addConsumer() {
+    if (consumers.add()) {
+      loans.leave();
+    }
+    consumerConnected();
+  }
+
+  private void consumerConnected() {
+    held.incrementAndGet();
+    filled.consumerAdded();
+  }
+
+  private void leave(boolean consumer) {
+    if (!consumer || consumers.remove()) {
+      loans.leave();
     }
   }
 
@@ -365,9 +434,10 @@ public final class NodePool {
     return slots.stream().map(SharedSlot::describe).collect(Collectors.joining());
   }
 
-  /** How many connections it lends at most. */
+  /** How many connections it lends at most, without the allowance for consumers. */
   int mostLent() {
-    return pool.getMaxTotal() < 0 ? Integer.MAX_VALUE : Math.max(1, pool.getMaxTotal());
+    int size = consumers.size();
+    return size < 0 ? Integer.MAX_VALUE : Math.max(1, size);
   }
 
   /** Nobody is let in from here on. Before the pool is known to anybody. */
@@ -395,8 +465,11 @@ public final class NodePool {
   }
 
   /** A connection that was lent is back in the pool, or closed. */
-  void isBack() {
-    loans.leave();
+  void isBack(boolean consumer) {
+    if (consumer) {
+      held.decrementAndGet();
+    }
+    leave(consumer);
   }
 
   /** Requests a {@link PoolReplacement}. */
@@ -446,17 +519,19 @@ public final class NodePool {
 
   /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
   public PubSubLink borrowForPubSub() {
-    NodeConnection connection = borrowWithin(pool.getMaxWaitDuration(), null);
+    NodeConnection connection = borrowWithin(pool.getMaxWaitDuration(), null, true);
     requireAnswered(connection);
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
-    PubSubLink link = new PubSubLink(connection, () -> held(-1));
-    held(1);
-    return link;
+    return new PubSubLink(connection);
   }
 
-  /** Counts what keeps its connection for long: whoever finds the pool empty is told. */
-  public void held(int change) {
-    held.addAndGet(change);
+  /** Returns how many connections blocking commands and subscriptions hold. */
+  int held() {
+    return held.get();
+  }
+
+  ConsumerLoad consumerLoad() {
+    return filled.load();
   }
 
   public NodeEvidence evidence() {
@@ -524,6 +599,7 @@ public final class NodePool {
     }
     if (FairLoans.isExhausted(e)) {
       meter.timedOut();
+      filled.exhausted();
       return new LeaseFailedException(
           LeaseFailedException.Reason.EXHAUSTED,
           "No free connection to "

@@ -210,6 +210,7 @@ public final class NodePools implements AutoCloseable {
             ++lastGeneration,
             () -> connections,
             sizes,
+            ConsumerPlaces.allowanceOf(config),
             clock,
             meters.computeIfAbsent(poolName(node), this::meter),
             witness,
@@ -333,6 +334,10 @@ public final class NodePools implements AutoCloseable {
   public Map<NodeAddress, String> describeShared() {
     return current().stream()
         .collect(Collectors.toMap(NodePool::address, NodePool::describeShared));
+  }
+
+  public Map<NodeAddress, ConsumerLoad> consumerLoads() {
+    return current().stream().collect(Collectors.toMap(NodePool::address, NodePool::consumerLoad));
   }
 
   private List<NodePool> current() {

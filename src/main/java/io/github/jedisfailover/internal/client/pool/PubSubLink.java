@@ -23,16 +23,14 @@ import redis.clients.jedis.util.RedisOutputStream;
  */
 public final class PubSubLink implements AutoCloseable {
   private final NodeConnection connection;
-  private final Runnable onClose;
   private final ReentrantLock sending = new ReentrantLock();
   private RetainedInput retained;
   private RedisInputStream input;
   private RedisOutputStream output;
   private JedisConnectionException givenUp; // only touched by the reader
 
-  PubSubLink(NodeConnection connection, Runnable onClose) {
+  PubSubLink(NodeConnection connection) {
     this.connection = connection;
-    this.onClose = onClose;
   }
 
   public RedisProtocol protocol() {
@@ -122,7 +120,6 @@ public final class PubSubLink implements AutoCloseable {
   /** Once. Not to be lent again: messages may be under way to it. */
   @Override
   public void close() {
-    onClose.run();
     connection.setBroken();
     connection.close();
   }

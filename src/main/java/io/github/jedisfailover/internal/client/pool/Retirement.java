@@ -21,6 +21,7 @@ final class Retirement {
   private final FairLoans<?> loans;
   private final List<SharedSlot> slots;
   private final TimeoutWatch timeouts;
+  private final FilledPoolWatch filled;
   private volatile long graceEnd;
   private volatile long graceNanos;
 
@@ -29,12 +30,14 @@ final class Retirement {
       LiveConnections live,
       FairLoans<?> loans,
       List<SharedSlot> slots,
-      TimeoutWatch timeouts) {
+      TimeoutWatch timeouts,
+      FilledPoolWatch filled) {
     this.pool = pool;
     this.live = live;
     this.loans = loans;
     this.slots = slots;
     this.timeouts = timeouts;
+    this.filled = filled;
   }
 
   /** Stops lending, and starts the grace period. It does no I/O. */
@@ -75,6 +78,7 @@ final class Retirement {
    */
   int close() {
     timeouts.removeTimer(pool.owner().probe());
+    timeouts.removeTimer(filled);
     live.retire();
     pool.owner().waiters().close();
     sealShared();

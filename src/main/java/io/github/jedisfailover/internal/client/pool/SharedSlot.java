@@ -108,6 +108,13 @@ final class SharedSlot {
     return null;
   }
 
+  /** Works like {@link #get} for a caller that has waited for the pool. */
+  boolean isReadyForQueued() {
+    long now = clock.nanos();
+    crowdedAt = now;
+    return get(true, now) != null;
+  }
+
   private void openAndServe() {
     NodeConnection connection = null;
     try {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.routing;
 
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.Optional;
 import redis.clients.jedis.CommandArguments;
 
@@ -27,6 +28,16 @@ public record BlockingWait(int index, boolean inSeconds, long nanos, boolean end
       case "TS.READ" -> millis(command, afterBlock(command, 3), false);
       default -> Optional.empty();
     };
+  }
+
+  /** Returns whether the command may block. Jedis does not flag a raw command as blocking. */
+  public static boolean blocks(CommandArguments command) {
+    boolean mayBlock =
+        CommandTraits.has(command, Trait.BLOCKING_POP)
+            || CommandTraits.has(command, Trait.BLOCKING_READ);
+    return command.isBlocking()
+        || CommandTraits.has(command, Trait.AWAITS_WRITES)
+        || mayBlock && of(command).isPresent();
   }
 
   private static Optional<BlockingWait> seconds(CommandArguments command, int index) {

@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.routing.BlockingWait;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
@@ -28,6 +29,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -54,10 +56,11 @@ public final class Attempt {
       ReadCost cost,
       boolean mayLeave,
       Proofs.Standing proof,
+      Lender lender,
       WriteProtection protection) {
     FailoverConfig config = context.config();
     int patience = mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
-    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience);
+    NodeConnection connection = borrow(lane, lender, config, start, patience);
     if (proof != null && !ReadGuard.speaksFor(proof, connection)) {
       connection.close(); // once: a second time would end it
       lane.answered();
@@ -163,6 +166,11 @@ public final class Attempt {
   @FunctionalInterface
   public interface Lender {
     Lender POOL = NodePool::borrow;
+    Lender CONSUMER = NodePool::borrowForConsumer;
+
+    static Lender of(CommandArguments command) {
+      return BlockingWait.blocks(command) ? CONSUMER : POOL;
+    }
 
     NodeConnection borrow(NodePool pool, Duration maxWait, @Nullable BooleanSupplier worth);
 
@@ -226,10 +234,11 @@ public final class Attempt {
   }
 
   /** No thread or no memory may be left. */
-  private static NodeConnection borrow(Lane lane, long sendBy, int patience) {
+  private static NodeConnection borrow(
+      Lane lane, Lender lender, FailoverConfig config, long start, int patience) {
     try {
-      ConnectLimit.set(sendBy, patience);
-      return lane.pool().borrow();
+      ConnectLimit.set(Deadline.sendBy(config, start), patience);
+      return lender.borrow(lane.pool(), config.callTimeout(), null);
     } catch (Error e) {
       lane.released();
       throw e;
@@ -245,10 +254,6 @@ public final class Attempt {
       boolean expensive,
       ReadGuard.Call guard,
       DurableWrite write) {
-    boolean blocks = command.getArguments().isBlocking();
-    if (blocks) {
-      lane.pool().held(1);
-    }
     try {
       T reply;
       if (guard != null) {
@@ -285,9 +290,6 @@ public final class Attempt {
       throw e;
     } finally {
       connection.close();
-      if (blocks) {
-        lane.pool().held(-1);
-      }
     }
   }
 

@@ -78,7 +78,7 @@ public record CallContext(
   /** Supplies connections on which this WAIT or WAITAOF covers the client's earlier writes. */
   public Lender lenderForWait(CommandArguments command, Deadline deadline) {
     WaitPreparation wait = writes.waitCommand().prepare(command, deadline);
-    return Lender.POOL.andThen(
+    return Lender.CONSUMER.andThen(
         (pool, connection) -> wait.mark(pool, connection, following.writeGeneration()));
   }
 

@@ -81,7 +81,7 @@ final class RepeatedCall<T> {
     this.connections =
         CommandTraits.has(command.getArguments(), Trait.AWAITS_WRITES)
             ? context.lenderForWait(command.getArguments(), rounds.deadline())
-            : Lender.POOL;
+            : Lender.of(command.getArguments());
     this.recovery = recovery;
     this.maybeApplied = recovery.hasRetriedLostWrite();
     this.blocked = Blocked.of(command, start);
@@ -151,17 +151,19 @@ final class RepeatedCall<T> {
       lane.pool().evidence().expectReply(attemptStart);
     }
     Lender lender = recovery.forNextAttempt(connections);
-    SharedAttempt<T> shared =
+    Carrier<T> carrier =
         lender != Lender.POOL || rounds.needsOwnConnection(lane)
             ? null
             : SharedAttempt.of(
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
-    return shared == null
-        ? Attempt.run(lane, rest(), rounds, write, lender, recovery.protection())
-        : shared
-            .protectedBy(recovery.protection())
-            .waitingFor(rounds.replicaReplyMillis(lane), rounds.isLongRead(lane))
-            .run(rounds.guard(), write);
+    if (!(carrier instanceof SharedAttempt<T> shared)) {
+      Lender pooled = carrier instanceof Lender until ? until : lender;
+      return Attempt.run(lane, rest(), rounds, write, pooled, recovery.protection());
+    }
+    return shared
+        .protectedBy(recovery.protection())
+        .waitingFor(rounds.replicaReplyMillis(lane), rounds.isLongRead(lane))
+        .run(rounds.guard(), write);
   }
 
   private T confirmed(RuntimeException failure) {

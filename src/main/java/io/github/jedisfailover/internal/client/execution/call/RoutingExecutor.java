@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.internal.client.cache.CachedReply;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
@@ -273,10 +274,11 @@ public final class RoutingExecutor implements CommandExecutor {
       WriteProtection protection) {
     CommandIntent intent = cost == null ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
     boolean mayLeave = lane.isReplica() && table.candidates(intent) > 1;
-    SharedAttempt<T> shared =
-        SharedAttempt.of(context, session, lane, command, intent, start, null);
-    if (shared == null) {
-      return Attempt.first(context, lane, command, start, cost, mayLeave, proof, protection);
+    Carrier<T> carrier = SharedAttempt.of(context, session, lane, command, intent, start, null);
+    if (!(carrier instanceof SharedAttempt<T> shared)) {
+      Lender lender = carrier instanceof Lender until ? until : Lender.of(command.getArguments());
+      return Attempt.first(
+          context, lane, command, start, cost, mayLeave, proof, lender, protection);
     }
     boolean longRead = mayLeave && ReadTable.of(cost).mayOccupyNode();
     int patience = mayLeave && !longRead ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;

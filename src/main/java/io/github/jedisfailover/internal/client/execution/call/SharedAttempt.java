@@ -48,7 +48,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param <T> the reply
  */
 @NullMarked
-final class SharedAttempt<T> implements Exchange<T> {
+final class SharedAttempt<T> implements Exchange<T>, Carrier<T> {
   /** Stands in for the timeout of a socket that has none. */
   private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;
 
@@ -100,9 +100,9 @@ final class SharedAttempt<T> implements Exchange<T> {
    *
    * @param start when the call began
    * @param write null unless the write must be durable
-   * @return null if the attempt must borrow a connection
+   * @return null if the attempt is not eligible for a shared connection
    */
-  static <T> @Nullable SharedAttempt<T> of(
+  static <T> @Nullable Carrier<T> of(
       CallContext context,
       @Nullable SessionState session,
       Lane lane,
@@ -140,14 +140,14 @@ final class SharedAttempt<T> implements Exchange<T> {
         !multiplexing.largeKeys().concern(arguments, now)
             && (!waitsForReplicas
                 || sendBy - now > 0 && context.writes().waitCommand().isAnswered());
-    SharedConnection shared =
-        fits
-            ? lane.pool()
-                .shared(useFor(kind, waitsForReplicas), setting != SharedConnections.AUTO, now)
-            : null;
-    if (shared == null) {
+    if (!fits) {
       multiplexing.bypassed(lane.pool().role());
       return null;
+    }
+    SharedUse use = useFor(kind, waitsForReplicas);
+    SharedConnection shared = lane.pool().shared(use, setting != SharedConnections.AUTO, now);
+    if (shared == null) {
+      return new PoolUntilShared<>(use);
     }
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);

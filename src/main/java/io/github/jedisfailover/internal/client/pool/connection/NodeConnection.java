@@ -67,6 +67,8 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private boolean inMany;
   private boolean untraced = true; // True during the handshake and a PING.
   private boolean blocking; // Whether the last command was a blocking one.
+  private Runnable onBlocking; // null unless it is borrowed from a node's pool
+  private volatile boolean consumer;
   private boolean imported; // only touched by the borrower
   private int usualTimeout = -1; // unless the present one is shorter
   private KnownScripts scripts; // null until somebody asks
@@ -384,6 +386,36 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     replied = false;
   }
 
+  /** Sets the action for the first {@link #beginBlocking} of this borrower. */
+  public void onBlocking(Runnable action) {
+    onBlocking = action;
+  }
+
+  /** Makes the borrower count as a consumer. No command blocks inside a transaction. */
+  public void beginBlocking() {
+    if (onBlocking != null && !consumer && !leftovers.isQueueing()) {
+      consumer = true;
+      onBlocking.run();
+    }
+  }
+
+  /** Returns whether the borrower that is returning the connection has counted as a consumer. */
+  public boolean endBlocking() {
+    onBlocking = null;
+    boolean counted = consumer;
+    if (counted) {
+      consumer = false;
+    }
+    return counted;
+  }
+
+  /** Jedis calls this before a blocking command, and before it subscribes on this connection. */
+  @Override
+  public void setTimeoutInfinite() {
+    super.setTimeoutInfinite();
+    beginBlocking();
+  }
+
   /** Returns whether the last command succeeded, and was not a blocking command. */
   public boolean hasServedWithoutBlocking() {
     return replied && !blocking;
@@ -587,6 +619,9 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     }
     leftovers.sent(command);
     blocking = command.isBlocking();
+    if (blocking) {
+      beginBlocking();
+    }
     imported |= command.getCommand() == HIMPORT;
     if (checked != null) {
       checked.sends(command, leftovers.isQueueing());

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 
 /**
@@ -18,6 +19,7 @@ public final class FairLoans<T> {
   private static final Duration LONGEST_NAP = Duration.ofMillis(50);
 
   private final GenericObjectPool<T> pool;
+  private final IntSupplier places;
   private final Borrowing<T> borrowing;
   private final MonotonicClock clock;
   private final WaitingLine line;
@@ -37,10 +39,19 @@ public final class FairLoans<T> {
    * @param borrowing one attempt
    */
   public FairLoans(GenericObjectPool<T> pool, Borrowing<T> borrowing, MonotonicClock clock) {
+    this(pool, pool::getMaxTotal, borrowing, clock);
+  }
+
+  /**
+   * @param places how many callers are admitted at once; negative for no limit
+   */
+  public FairLoans(
+      GenericObjectPool<T> pool, IntSupplier places, Borrowing<T> borrowing, MonotonicClock clock) {
     this.pool = pool;
+    this.places = places;
     this.borrowing = borrowing;
     this.clock = clock;
-    line = new WaitingLine(pool.getMaxTotal(), clock);
+    line = new WaitingLine(places.getAsInt(), clock);
   }
 
   /** As the other one, for those whom nothing keeps from waiting. */
@@ -58,7 +69,7 @@ public final class FairLoans<T> {
    * @throws NoSuchElementException if there was none in time
    */
   public Duration enter(Duration maxWait, BooleanSupplier worth) throws InterruptedException {
-    line.resize(pool.getMaxTotal());
+    line.resize(places.getAsInt());
     return line.enter(pool.getBlockWhenExhausted() ? maxWait : Duration.ZERO, worth);
   }
 
@@ -126,6 +137,16 @@ public final class FairLoans<T> {
    */
   public void letIn(int most) {
     line.release(most);
+  }
+
+  /** Returns whether {@link #hold} still keeps places back. */
+  public boolean isHeld() {
+    return line.isHeld();
+  }
+
+  /** Returns how long the first queued caller has waited; 0 if there is none. */
+  public long longestWaitNanos() {
+    return line.longestWaitNanos();
   }
 
   /** How many wait for a place. */

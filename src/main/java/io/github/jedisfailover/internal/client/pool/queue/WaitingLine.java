@@ -23,6 +23,12 @@ final class WaitingLine {
   /** After this time, and then ever more seldom, somebody is asked whether to go on waiting. */
   private static final long FIRST_TURN_NANOS = 100_000_000L;
 
+  /** The turns of a caller with an {@link Alternative} stop growing here. */
+  private static final long ALTERNATIVE_TURN_NANOS = 400_000_000L;
+
+  /** Each turn traverses the queue, so in a longer one the turns of all callers keep growing. */
+  private static final int SHORT_QUEUE = 1_000;
+
   /** What share of the places goes to those that have waited. */
   private static final int ONE_IN = 4;
 
@@ -138,7 +144,9 @@ final class WaitingLine {
         return false;
       }
       left -= turn;
-      turn *= 2;
+      boolean keepsPace =
+          worth instanceof Alternative && turn >= ALTERNATIVE_TURN_NANOS && length() < SHORT_QUEUE;
+      turn = keepsPace ? turn : 2 * turn;
     }
     return places.tryAcquire(left, TimeUnit.NANOSECONDS) && keepIf(worth);
   }
@@ -187,6 +195,15 @@ final class WaitingLine {
   void release(int most) {
     int before = held.getAndUpdate(now -> now - Math.min(now, most));
     places.release(Math.min(before, most));
+  }
+
+  boolean isHeld() {
+    return held.get() > 0;
+  }
+
+  long longestWaitNanos() {
+    Long first = arrivals.peek();
+    return first == null ? 0 : clock.nanos() - first;
   }
 
   int length() {

@@ -27,7 +27,7 @@ public enum WriteScope {
   BLOCKING;
 
   public static WriteScope of(CommandArguments command) {
-    if (blocks(command)) {
+    if (BlockingWait.blocks(command)) {
       return BLOCKING;
     }
     if (DataWrites.contain(command)) {
@@ -54,16 +54,6 @@ public enum WriteScope {
       scope = scope.and(of(arguments.apply(command)));
     }
     return scope;
-  }
-
-  /** Jedis does not flag a raw command as blocking. */
-  private static boolean blocks(CommandArguments command) {
-    boolean mayBlock =
-        CommandTraits.has(command, Trait.BLOCKING_POP)
-            || CommandTraits.has(command, Trait.BLOCKING_READ);
-    return command.isBlocking()
-        || CommandTraits.has(command, Trait.AWAITS_WRITES)
-        || mayBlock && BlockingWait.of(command).isPresent();
   }
 
   private WriteScope and(WriteScope other) {

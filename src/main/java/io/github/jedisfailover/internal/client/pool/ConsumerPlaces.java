@@ -1,0 +1,92 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.Preset;
+import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
+import java.util.concurrent.locks.ReentrantLock;
+import org.apache.commons.pool2.impl.GenericObjectPool;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Counts the consumers of one pool, which are its blocking commands and subscriptions. Each
+ * consumer within the allowance raises the pool's limit by one, and needs no place in its queue.
+ * Only the number matters: when any consumer ends, one that was beyond the allowance moves into it.
+ * Thread-safe.
+ */
+@NullMarked
+final class ConsumerPlaces {
+  private static final int STANDARD_ALLOWANCE = 64;
+
+  private final GenericObjectPool<?> pool;
+  private final int allowance;
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile int size;
+  private volatile int limit; // The pool's maxTotal, as last seen or set here.
+  private volatile int count;
+
+  ConsumerPlaces(GenericObjectPool<?> pool, int allowance) {
+    this.pool = pool;
+    this.allowance = allowance;
+    size = pool.getMaxTotal();
+    limit = size;
+  }
+
+  /** Returns the allowance, which is 0 unless the preset {@code standard} has sized the pool. */
+  static int allowanceOf(FailoverConfig config) {
+    int size = config.poolConfig().getMaxTotal();
+    // A size that the application has set does not follow another default.
+    boolean isDefault = UnsizedPoolConfig.sized(config.poolConfig(), size + 1).getMaxTotal() > size;
+    return isDefault && config.hasPreset(Preset.STANDARD) ? STANDARD_ALLOWANCE : 0;
+  }
+
+  /** Returns the pool's size without the allowance; negative for no limit. */
+  int size() {
+    if (pool.getMaxTotal() != limit) {
+      change(0);
+    }
+    return size;
+  }
+
+  /** Adds a consumer that has no place in the queue, unless the allowance is used up. */
+  boolean tryAdd() {
+    lock.lock();
+    try {
+      return count < allowance && add();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Adds a consumer, and returns whether it is within the allowance and so needs no place. */
+  boolean add() {
+    return change(1) <= allowance;
+  }
+
+  /** Removes a consumer, and returns whether that frees a place. */
+  boolean remove() {
+    return change(-1) >= allowance;
+  }
+
+  /** Returns how many of the pool's {@link #size} places consumers occupy. */
+  int occupied() {
+    return Math.max(0, count - allowance);
+  }
+
+  private int change(int consumers) {
+    lock.lock();
+    try {
+      int current = pool.getMaxTotal();
+      if (current != limit) {
+        size = current; // The application has resized the pool from getPrimaryNodesConnectionMap().
+      }
+      count += consumers;
+      limit = size < 0 ? size : (int) Math.min(Integer.MAX_VALUE, (long) size + count - occupied());
+      if (limit != current) {
+        pool.setMaxTotal(limit);
+      }
+      return count;
+    } finally {
+      lock.unlock();
+    }
+  }
+}
