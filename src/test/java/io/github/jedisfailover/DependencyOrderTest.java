@@ -101,7 +101,7 @@ class DependencyOrderTest {
       textBlock =
           """
           client.execution | batch adapter call marking consistency durability stats route failure
-          client.pool      | history stall connection dial socket multiplex marker queue
+          client.pool      | consumer history stall connection dial socket multiplex marker queue
           monitor.core     | operator watch failover durability safety quorum state decision message settings
           """)
   void aSubpackageUsesOnlyThoseAfterIt(String parent, String order) {

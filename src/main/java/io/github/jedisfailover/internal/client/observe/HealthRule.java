@@ -8,7 +8,7 @@ import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
-import io.github.jedisfailover.internal.client.pool.ConsumerLoad;
+import io.github.jedisfailover.internal.client.pool.consumer.ConsumerLoad;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.metrics.PoolFigures;

@@ -10,6 +10,9 @@ import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
+import io.github.jedisfailover.internal.client.pool.consumer.ConsumerLoad;
+import io.github.jedisfailover.internal.client.pool.consumer.ConsumerPlaces;
+import io.github.jedisfailover.internal.client.pool.consumer.FilledPoolWatch;
 import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.LongReads;
@@ -143,7 +146,7 @@ public final class NodePool {
     probe = new NodeProbe(this, live, timeouts, clock);
     consumers = new ConsumerPlaces(pool, allowance);
     loans = new FairLoans<>(pool, consumers::size, pool::take, clock);
-    filled = new FilledPoolWatch(this, consumers, loans, timeouts, clock);
+    filled = new FilledPoolWatch(meter.name(), address, consumers, loans, timeouts, clock);
     slots =
         Stream.of(SharedUse.values())
             .map(use -> new SharedSlot(this, factory, live, sharing, clock, use))
@@ -525,13 +528,8 @@ public final class NodePool {
     return new PubSubLink(connection);
   }
 
-  /** Returns how many connections blocking commands and subscriptions hold. */
-  int held() {
-    return held.get();
-  }
-
   ConsumerLoad consumerLoad() {
-    return filled.load();
+    return filled.load(held.get());
   }
 
   public NodeEvidence evidence() {

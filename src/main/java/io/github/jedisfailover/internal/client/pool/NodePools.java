@@ -8,6 +8,8 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
+import io.github.jedisfailover.internal.client.pool.consumer.ConsumerLoad;
+import io.github.jedisfailover.internal.client.pool.consumer.ConsumerPlaces;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
+import io.github.jedisfailover.internal.client.pool.consumer.FilledPoolWatch;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;

@@ -16,7 +16,9 @@ import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedE
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.failure.VerdictRevokedException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.route.Carrier;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.route.PoolUntilShared;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
@@ -157,7 +159,7 @@ final class RepeatedCall<T> {
             : SharedAttempt.of(
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     if (!(carrier instanceof SharedAttempt<T> shared)) {
-      Lender pooled = carrier instanceof Lender until ? until : lender;
+      Lender pooled = carrier instanceof PoolUntilShared<T> until ? until::borrow : lender;
       return Attempt.run(lane, rest(), rounds, write, pooled, recovery.protection());
     }
     return shared

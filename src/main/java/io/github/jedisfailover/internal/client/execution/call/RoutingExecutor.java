@@ -11,7 +11,9 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableWrite
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
+import io.github.jedisfailover.internal.client.execution.route.Carrier;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.route.PoolUntilShared;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
@@ -276,7 +278,10 @@ public final class RoutingExecutor implements CommandExecutor {
     boolean mayLeave = lane.isReplica() && table.candidates(intent) > 1;
     Carrier<T> carrier = SharedAttempt.of(context, session, lane, command, intent, start, null);
     if (!(carrier instanceof SharedAttempt<T> shared)) {
-      Lender lender = carrier instanceof Lender until ? until : Lender.of(command.getArguments());
+      Lender lender =
+          carrier instanceof PoolUntilShared<T> until
+              ? until::borrow
+              : Lender.of(command.getArguments());
       return Attempt.first(
           context, lane, command, start, cost, mayLeave, proof, lender, protection);
     }

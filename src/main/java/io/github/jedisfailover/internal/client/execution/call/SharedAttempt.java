@@ -16,8 +16,10 @@ import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedE
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
+import io.github.jedisfailover.internal.client.execution.route.Carrier;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.route.PoolUntilShared;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.pool.Multiplexing;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;

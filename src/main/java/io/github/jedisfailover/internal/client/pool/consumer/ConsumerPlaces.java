@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.consumer;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.Preset;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * Thread-safe.
  */
 @NullMarked
-final class ConsumerPlaces {
+public final class ConsumerPlaces {
   private static final int STANDARD_ALLOWANCE = 64;
 
   private final GenericObjectPool<?> pool;
@@ -24,7 +24,7 @@ final class ConsumerPlaces {
   private volatile int limit; // The pool's maxTotal, as last seen or set here.
   private volatile int count;
 
-  ConsumerPlaces(GenericObjectPool<?> pool, int allowance) {
+  public ConsumerPlaces(GenericObjectPool<?> pool, int allowance) {
     this.pool = pool;
     this.allowance = allowance;
     size = pool.getMaxTotal();
@@ -32,7 +32,7 @@ final class ConsumerPlaces {
   }
 
   /** Returns the allowance, which is 0 unless the preset {@code standard} has sized the pool. */
-  static int allowanceOf(FailoverConfig config) {
+  public static int allowanceOf(FailoverConfig config) {
     int size = config.poolConfig().getMaxTotal();
     // A size that the application has set does not follow another default.
     boolean isDefault = UnsizedPoolConfig.sized(config.poolConfig(), size + 1).getMaxTotal() > size;
@@ -40,7 +40,7 @@ final class ConsumerPlaces {
   }
 
   /** Returns the pool's size without the allowance; negative for no limit. */
-  int size() {
+  public int size() {
     if (pool.getMaxTotal() != limit) {
       change(0);
     }
@@ -48,7 +48,7 @@ final class ConsumerPlaces {
   }
 
   /** Adds a consumer that has no place in the queue, unless the allowance is used up. */
-  boolean tryAdd() {
+  public boolean tryAdd() {
     lock.lock();
     try {
       return count < allowance && add();
@@ -58,18 +58,23 @@ final class ConsumerPlaces {
   }
 
   /** Adds a consumer, and returns whether it is within the allowance and so needs no place. */
-  boolean add() {
+  public boolean add() {
     return change(1) <= allowance;
   }
 
   /** Removes a consumer, and returns whether that frees a place. */
-  boolean remove() {
+  public boolean remove() {
     return change(-1) >= allowance;
   }
 
   /** Returns how many of the pool's {@link #size} places consumers occupy. */
-  int occupied() {
+  public int occupied() {
     return Math.max(0, count - allowance);
+  }
+
+  /** Returns the pool's size plus the consumers within the allowance. */
+  int limit() {
+    return limit;
   }
 
   private int change(int consumers) {

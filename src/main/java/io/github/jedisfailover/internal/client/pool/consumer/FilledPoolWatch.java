@@ -1,10 +1,10 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.consumer;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.client.pool.history.FilledPoolRule;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,11 +13,12 @@ import org.jspecify.annotations.NullMarked;
  * only while consumers fill the pool, so that queued calls need not wake up. Thread-safe.
  */
 @NullMarked
-final class FilledPoolWatch implements TimeoutWatch.Timer {
+public final class FilledPoolWatch implements TimeoutWatch.Timer {
   private static final Log log = Log.of(FilledPoolWatch.class);
   private static final long PERIOD_NANOS = 250_000_000;
 
-  private final NodePool pool;
+  private final String poolName;
+  private final NodeAddress node;
   private final ConsumerPlaces consumers;
   private final FairLoans<?> loans;
   private final TimeoutWatch timeouts;
@@ -27,20 +28,22 @@ final class FilledPoolWatch implements TimeoutWatch.Timer {
   private volatile boolean wasFilled; // At any time since the last sample.
   private boolean logged;
 
-  FilledPoolWatch(
-      NodePool pool,
+  public FilledPoolWatch(
+      String poolName,
+      NodeAddress node,
       ConsumerPlaces consumers,
       FairLoans<?> loans,
       TimeoutWatch timeouts,
       MonotonicClock clock) {
-    this.pool = pool;
+    this.poolName = poolName;
+    this.node = node;
     this.consumers = consumers;
     this.loans = loans;
     this.timeouts = timeouts;
     this.clock = clock;
   }
 
-  void consumerAdded() {
+  public void consumerAdded() {
     if (isFilled()) {
       wasFilled = true;
       timeouts.expect(MonotonicClock.SYSTEM.nanos() + PERIOD_NANOS);
@@ -65,7 +68,7 @@ final class FilledPoolWatch implements TimeoutWatch.Timer {
   }
 
   /** Records a call that got no connection. */
-  void exhausted() {
+  public void exhausted() {
     if (!isFilled()) {
       return;
     }
@@ -78,11 +81,12 @@ final class FilledPoolWatch implements TimeoutWatch.Timer {
     }
   }
 
-  ConsumerLoad load() {
+  /** Returns the current state, given how many connections the consumers hold. */
+  public ConsumerLoad load(int connections) {
     lock.lock();
     try {
       return new ConsumerLoad(
-          pool.held(),
+          connections,
           isFilled(),
           rule.degradesHealth(consumers.occupied(), consumers.size(), clock.nanos()));
     } finally {
@@ -101,9 +105,9 @@ final class FilledPoolWatch implements TimeoutWatch.Timer {
           "[{}] blocking commands and subscriptions hold all {} connections to {}, so other calls"
               + " that need the pool wait or fail. Set pool.maxTotal above the number of these"
               + " consumers, or give them a separate client",
-          pool.meter().name(),
-          pool.jedisPool().getMaxTotal(),
-          pool.address());
+          poolName,
+          consumers.limit(),
+          node);
     }
   }
 }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool.history;
+package io.github.jedisfailover.internal.client.pool.consumer;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  * thread-safe.
  */
 @NullMarked
-public final class FilledPoolRule {
+final class FilledPoolRule {
   /** Consumers that always find work fill a pool, and delay calls, for much less than this. */
   private static final long LONG_NANOS = 500_000_000;
 
@@ -25,7 +25,7 @@ public final class FilledPoolRule {
    * @param occupied the places that consumers occupy
    * @param size the pool's places; negative for no limit
    */
-  public static boolean isFilled(int occupied, int size) {
+  static boolean isFilled(int occupied, int size) {
     return size > 0 && occupied >= size;
   }
 
@@ -34,7 +34,7 @@ public final class FilledPoolRule {
    *
    * @param waitedNanos how long the first queued call has waited; 0 if there is none
    */
-  public boolean sample(boolean isFilled, long waitedNanos, long now) {
+  boolean sample(boolean isFilled, long waitedNanos, long now) {
     if (isFilled && !filled) {
       filledSince = now;
     }
@@ -47,7 +47,7 @@ public final class FilledPoolRule {
   }
 
   /** Records a call that got no connection from the filled pool. */
-  public void starved(long now) {
+  void starved(long now) {
     starved = true;
     starvedAt = now;
   }
@@ -56,7 +56,7 @@ public final class FilledPoolRule {
    * Returns whether a call has starved recently, and the consumers are still there. Most of them
    * suffice, because a consumer returns its connection between two polls.
    */
-  public boolean degradesHealth(int occupied, int size, long now) {
+  boolean degradesHealth(int occupied, int size, long now) {
     return starved && now - starvedAt < MEMORY_NANOS && size > 0 && occupied > size / 2;
   }
 }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.consumer;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool.history;
+package io.github.jedisfailover.internal.client.pool.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package io.github.jedisfailover.internal.client.execution.call;
+package io.github.jedisfailover.internal.client.execution.route;
 
-import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -17,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the reply
  */
 @NullMarked
-record PoolUntilShared<T>(SharedUse use) implements Carrier<T>, Lender {
-  @Override
+public record PoolUntilShared<T>(SharedUse use) implements Carrier<T> {
+  /**
+   * Works like {@link NodePool#borrow(Duration, BooleanSupplier)}, or throws {@link
+   * NotMultiplexedException}.
+   */
   public NodeConnection borrow(NodePool pool, Duration maxWait, @Nullable BooleanSupplier worth) {
     boolean moved = false;
     try {
