@@ -98,11 +98,32 @@ final class NodeConnectionPool extends ConnectionPool {
     boolean consumer = lent && ((NodeConnection) connection).endBlocking();
     try {
       super.returnObject(connection);
+      if (isClosed()) {
+        super.clear();
+      }
     } finally {
       if (lent) {
         owner.isBack(consumer);
       }
     }
+  }
+
+  /**
+   * If the pool closes during a return, Commons Pool 2.13 calls this with the lock of the returned
+   * connection, so two returning threads can deadlock. A closed pool is therefore cleared
+   * afterwards.
+   */
+  @Override
+  public void clear() {
+    if (!isClosed()) {
+      super.clear();
+    }
+  }
+
+  @Override
+  public void destroy() {
+    super.destroy();
+    super.clear();
   }
 
   /** Also called by Commons Pool for what it takes for abandoned. */
