@@ -47,6 +47,7 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadParams;
 
 /** Blocking commands and subscriptions beside the other calls of a client. */
+@Tag("client")
 class ConsumersIT {
   private static final int SIZE = 32;
   private static final int ALLOWANCE = 64;
@@ -216,6 +217,7 @@ class ConsumersIT {
   }
 
   @Test
+  @Tag("gate")
   void consumersBeyondTheAllowanceCountUntilAnyOthersEnd() throws Exception {
     try (LogLines log = LogLines.from(Level.WARN);
         RedisFailoverClient redis = standard(Map.of("pool.maxWait", "500ms"))) {
@@ -267,7 +269,6 @@ class ConsumersIT {
   }
 
   @Test
-  @Tag("client")
   void surplusConnectionsCloseAfterTheirConsumersHaveEnded() throws Exception {
     try (RedisFailoverClient redis = standard(Map.of("pool.timeBetweenEvictionRuns", "200ms"))) {
       List<Future<?>> consumers = start(ALLOWANCE, () -> redis.blpop(0, "jobs"));
@@ -279,6 +280,7 @@ class ConsumersIT {
   }
 
   @Test
+  @Tag("gate")
   void theAllowanceOutlastsAChangeOfSettingsAndAFailover() throws Exception {
     try (FaultStage own = new FaultStage();
         RedisFailoverClient redis =
@@ -362,6 +364,7 @@ class ConsumersIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"auto", "on", "all"})
+  @Tag("gate")
   void aQueuedCallTakesTheSharedConnectionThatBecomesReady(String shared) throws Exception {
     SharedCounts counts = new SharedCounts();
     Map<String, ?> settings =
@@ -376,7 +379,6 @@ class ConsumersIT {
   }
 
   @Test
-  @Tag("client")
   void aQueuedScriptTakesASharedConnectionThatTheServerRejectsAtFirst() throws Exception {
     try (RedisFailoverClient redis = standard(Map.of("pool.maxTotal", 1));
         Jedis admin = new Jedis(stage.master.address().host(), stage.master.port())) {
