@@ -21,6 +21,7 @@ abstract class TranslatingConnection extends JedisConnection {
   final Translation translation;
   private @Nullable ClientAccess replaceable;
   private boolean resumable;
+  private @Nullable ConnectionInUse use;
 
   /** Spring Data has this constructor since 4.1. */
   TranslatingConnection(UnifiedJedis client, Translation translation) {
@@ -36,10 +37,17 @@ abstract class TranslatingConnection extends JedisConnection {
 
   /**
    * Makes a subscription throw when this client closes. A listener container then subscribes again,
-   * with the client's successor.
+   * with the client's successor. A refresh waits for this connection until it closes or subscribes.
    */
   void failSubscriptionsAfter(ClientAccess client) {
     replaceable = client;
+    use = new ConnectionInUse(client.callsInFlight());
+  }
+
+  private void endUse() {
+    if (use != null) {
+      use.end();
+    }
   }
 
   @Override
@@ -53,6 +61,7 @@ abstract class TranslatingConnection extends JedisConnection {
   }
 
   private void subscribed(Runnable subscription) {
+    endUse();
     RuntimeException failure = null;
     try {
       resumable(
@@ -123,7 +132,11 @@ abstract class TranslatingConnection extends JedisConnection {
   /** Closing sends the rest of an open pipeline. */
   @Override
   public void close() {
-    translated(super::close);
+    try {
+      translated(super::close);
+    } finally {
+      endUse();
+    }
   }
 
   private void translated(Runnable call) {
