@@ -52,9 +52,7 @@ class SpringRecipesIT {
       """
       jedis-failover:
         preset: standard
-        read-from: master
-        socket-timeout: 60s
-        call-timeout: 60s
+        compatibility: lettuce
       """;
 
   private final RedisServers servers = RedisServers.open();
