@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.io.IOException;
@@ -370,7 +371,10 @@ class ArchitectureTest {
                     not(
                         resideInAnyPackage(
                             HA + ".internal.base.settings", HA + ".internal.base.jedis")))
-                .and(not(belongToAnyOf(OptionalModules.class, ServerError.class))))
+                .and(
+                    not(
+                        belongToAnyOf(
+                            MonotonicClock.class, OptionalModules.class, ServerError.class))))
         .check(OURS);
   }
 

@@ -22,12 +22,10 @@ import redis.clients.jedis.Response;
  */
 @NullMarked
 final class QueuedResults {
-  static final String RESULT = JedisConnection.class.getPackageName() + ".JedisResult";
-  static final String IN_PIPELINE = "pipelinedResults";
-  static final String IN_TRANSACTION = "txResults";
+  private static final String RESULT = JedisConnection.class.getPackageName() + ".JedisResult";
 
-  private static final @Nullable Field PIPELINE = field(IN_PIPELINE);
-  private static final @Nullable Field TRANSACTION = field(IN_TRANSACTION);
+  private static final @Nullable Field PIPELINE = field("pipelinedResults");
+  private static final @Nullable Field TRANSACTION = field("txResults");
   private static final @Nullable Constructor<?> CONSTRUCTOR =
       Reflective.type(RESULT).map(QueuedResults::constructor).orElse(null);
 

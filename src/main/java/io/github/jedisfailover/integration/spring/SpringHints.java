@@ -29,6 +29,9 @@ final class SpringHints implements RuntimeHintsRegistrar {
           Map.entry(VersionWarning.CONVERTERS, "toSetCommandExPxArgument|toGetExParams"),
           Map.entry(GivenProperty.PREFIXED_SOURCES.get(0), "getPrefix"),
           Map.entry(GivenProperty.PREFIXED_SOURCES.get(1), "getPrefix"),
+          Map.entry(
+              "org.springframework.data.redis.connection.RedisStreamCommands$XPendingOptions",
+              "getMinIdleTime"),
           Map.entry(FixedAddresses.REDISSON, "getConfig"),
           Map.entry("org.redisson.config.Config", "get.*Servers?Config"),
           Map.entry("org.redisson.config.SingleServerConfig", "getAddress"),
@@ -42,15 +45,32 @@ final class SpringHints implements RuntimeHintsRegistrar {
           List.of("configuration"),
           FixedAddresses.REDISSON_FACTORY,
           List.of("redisson"),
-          ListenerContainerAutoConfiguration.CONTAINER,
-          List.of("subscriptionExecutor", "taskExecutor"));
+          SpringDataBeansAutoConfiguration.CONTAINER,
+          List.of("subscriptionExecutor", "taskExecutor"),
+          CONNECTION + "jedis.JedisConnection",
+          List.of("pipelinedResults", "txResults"),
+          "org.springframework.data.redis.core.RedisTemplate",
+          List.of("scriptExecutor"),
+          "redis.clients.jedis.PipeliningBase",
+          List.of("commandObjects"),
+          "redis.clients.jedis.UnifiedJedis",
+          List.of("commandObjects"),
+          "redis.clients.jedis.CommandObjects",
+          List.of("keyPreProcessor"));
 
   /** Each of these interfaces has a proxy, which may pass on a call by reflection. */
   private static final List<String> PROXIES =
       List.of(
           Boot3Health.INDICATOR,
+          CONNECTION + "RedisGeoCommands",
+          CONNECTION + "RedisHashCommands",
+          CONNECTION + "RedisKeyCommands",
+          CONNECTION + "RedisListCommands",
+          CONNECTION + "RedisScriptingCommands",
+          CONNECTION + "RedisServerCommands",
+          CONNECTION + "RedisSetCommands",
           CONNECTION + "RedisStreamCommands",
-          CONNECTION + "RedisServerCommands");
+          CONNECTION + "RedisZSetCommands");
 
   /** These types are only looked up by name. */
   private static final List<String> TYPES =
@@ -79,5 +99,7 @@ final class SpringHints implements RuntimeHintsRegistrar {
     }
     reflection.registerTypeIfPresent(
         loader, CONNECTION + "jedis.JedisConnection", MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+    reflection.registerTypeIfPresent(
+        loader, CONNECTION + "jedis.JedisResult", MemberCategory.INVOKE_DECLARED_CONSTRUCTORS);
   }
 }

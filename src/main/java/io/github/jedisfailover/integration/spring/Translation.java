@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
@@ -38,12 +39,14 @@ record Translation(Compatibility compatibility, BooleanSupplier isLate) {
     if (compatibility == Compatibility.JEDIS) {
       return OF_JEDIS;
     }
-    long opened = System.nanoTime();
+    long opened = MonotonicClock.SYSTEM.nanos();
     return new Translation(
         compatibility,
         () ->
             ClientAccess.of(client)
-                .filter(access -> System.nanoTime() - opened >= access.callTimeout().toNanos())
+                .filter(
+                    access ->
+                        MonotonicClock.SYSTEM.nanos() - opened >= access.callTimeout().toNanos())
                 .isPresent());
   }
 

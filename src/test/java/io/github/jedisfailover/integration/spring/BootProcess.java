@@ -60,7 +60,11 @@ final class BootProcess implements AutoCloseable {
 
   /** Waits until the JVM has exited with this status, and returns its output. */
   String awaitExit(int status) throws IOException {
-    await().atMost(LIMIT).untilAsserted(() -> assertThat(process.isAlive()).as(log()).isFalse());
+    return awaitExit(status, LIMIT);
+  }
+
+  String awaitExit(int status, Duration limit) throws IOException {
+    await().atMost(limit).untilAsserted(() -> assertThat(process.isAlive()).as(log()).isFalse());
     assertThat(process.exitValue()).as(log()).isEqualTo(status);
     return log();
   }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.data.domain.Range;
 import org.springframework.data.geo.Distance;
@@ -34,11 +36,13 @@ import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.Cursor;
+import org.springframework.data.redis.core.RedisTemplate;
 import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.data.redis.domain.geo.GeoReference;
 import org.springframework.data.redis.domain.geo.GeoShape;
+import org.springframework.data.redis.serializer.GenericToStringSerializer;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
@@ -233,6 +237,27 @@ class DriverRulesIT {
     }
     assertThatThrownBy(() -> script("{err = 'ERR custom'}", Long.class))
         .isInstanceOf(InvalidDataAccessApiUsageException.class);
+  }
+
+  @Test
+  void aTemplateBeanStillDeserializesAnotherNumberType() {
+    connect();
+    RedisTemplate<String, Integer> numbers = new RedisTemplate<>();
+    numbers.setConnectionFactory(factory);
+    numbers.setValueSerializer(new GenericToStringSerializer<>(Integer.class));
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(SpringDataBeansAutoConfiguration.class))
+        .withBean(RedisTemplate.class, () -> numbers)
+        .run(
+            context -> {
+              assertThat(
+                      (Object)
+                          numbers.execute(RedisScript.of("return '5'", Integer.class), List.of()))
+                  .isEqualTo(5);
+              assertThat(
+                      (Object) numbers.execute(RedisScript.of("return '5'", Long.class), List.of()))
+                  .isEqualTo(5L);
+            });
   }
 
   private Object script(String result, Class<?> type) {

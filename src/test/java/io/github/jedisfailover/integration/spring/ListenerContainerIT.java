@@ -85,7 +85,7 @@ class ListenerContainerIT {
     more.accept(container);
     Class<?>[] registered =
         ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
-            .filter(name -> name.endsWith(".ListenerContainerAutoConfiguration"))
+            .filter(name -> name.endsWith(".SpringDataBeansAutoConfiguration"))
             .map(name -> ClassUtils.resolveClassName(name, null))
             .toArray(Class<?>[]::new);
     return new ApplicationContextRunner()

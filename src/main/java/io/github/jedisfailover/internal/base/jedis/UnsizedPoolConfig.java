@@ -25,6 +25,11 @@ public final class UnsizedPoolConfig extends ConnectionPoolConfig {
     return copy;
   }
 
+  /** Returns whether the application has left {@code maxTotal} unset. */
+  public static boolean isUnsized(GenericObjectPoolConfig<?> config) {
+    return config instanceof UnsizedPoolConfig own && !own.hasMaxTotal;
+  }
+
   @Override
   public void setMaxTotal(int maxTotal) {
     super.setMaxTotal(maxTotal);

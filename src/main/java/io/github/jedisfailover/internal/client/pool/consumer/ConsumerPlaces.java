@@ -33,9 +33,7 @@ public final class ConsumerPlaces {
 
   /** Returns the allowance, which is 0 unless the preset {@code standard} has sized the pool. */
   public static int allowanceOf(FailoverConfig config) {
-    int size = config.poolConfig().getMaxTotal();
-    // A size that the application has set does not follow another default.
-    boolean isDefault = UnsizedPoolConfig.sized(config.poolConfig(), size + 1).getMaxTotal() > size;
+    boolean isDefault = UnsizedPoolConfig.isUnsized(config.poolConfig());
     return isDefault && config.hasPreset(Preset.STANDARD) ? STANDARD_ALLOWANCE : 0;
   }
 

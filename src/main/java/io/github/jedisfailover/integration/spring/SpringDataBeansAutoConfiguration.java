@@ -6,17 +6,22 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** Supports message listener containers, also on a factory that the application builds. */
+/** Adapts listener containers and templates, also on a factory that the application builds. */
 @AutoConfiguration
 @ConditionalOnEnabled
-@ConditionalOnClass(name = {ListenerContainerAutoConfiguration.CONTAINER, JedisVersion.MARKER})
+@ConditionalOnClass(name = {SpringDataBeansAutoConfiguration.CONTAINER, JedisVersion.MARKER})
 @NullMarked
-final class ListenerContainerAutoConfiguration {
+final class SpringDataBeansAutoConfiguration {
   static final String CONTAINER =
       "org.springframework.data.redis.listener.RedisMessageListenerContainer";
 
   @Bean
   static ListenerContainerCustomizer jedisFailoverListenerContainers() {
     return new ListenerContainerCustomizer();
+  }
+
+  @Bean
+  static NumberScripts jedisFailoverNumberScripts() {
+    return new NumberScripts();
   }
 }

@@ -1,11 +1,10 @@
-package io.github.jedisfailover.acceptance.pools;
+package io.github.jedisfailover.integration.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
-import io.github.jedisfailover.integration.spring.JedisFailoverAutoConfiguration;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -40,9 +38,7 @@ class SpringConsumersIT {
   })
   void listenersCountOnlyTowardsASizeOfTheApplication(String property, int listeners, int limit) {
     new ApplicationContextRunner()
-        .withConfiguration(
-            AutoConfigurations.of(
-                JedisFailoverAutoConfiguration.class, DataRedisAutoConfiguration.class))
+        .withConfiguration(AutoConfigurations.of(JedisFailoverAutoConfiguration.class))
         .withPropertyValues(
             "jedis-failover.preset=standard",
             "jedis-failover.start-timeout=60s",
@@ -70,7 +66,9 @@ class SpringConsumersIT {
     container.start();
     try {
       await().until(() -> master.info("clients").get("blocked_clients").equals("" + listeners));
-      context.getBean(StringRedisTemplate.class).opsForValue().set("page", "x".repeat(10_000));
+      new StringRedisTemplate(context.getBean(RedisConnectionFactory.class))
+          .opsForValue()
+          .set("page", "x".repeat(10_000));
       assertThat(context.getBean(RedisFailoverClient.class).dump()).contains("max=" + limit + ",");
       master.command("XADD", "events", "*", "n", "1");
       await().until(() -> received.get() == listeners);
