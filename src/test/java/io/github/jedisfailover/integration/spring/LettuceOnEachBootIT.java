@@ -22,6 +22,7 @@ class LettuceOnEachBootIT {
         CompatibilitySettingIT.class,
         RedisHealthIT.class,
         ListenerContainerIT.class,
+        RefreshGraceIT.class,
         SpringConsumersIT.class);
   }
 }
