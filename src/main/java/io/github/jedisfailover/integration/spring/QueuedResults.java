@@ -88,6 +88,7 @@ final class QueuedResults {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // It does not see that the result's type argument is nullable.
     public @Nullable Object convert(Object reply) {
       converted = true;
       return conversion.apply(reply);

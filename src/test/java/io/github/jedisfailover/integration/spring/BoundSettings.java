@@ -45,6 +45,8 @@ public final class BoundSettings {
           .forEach(written::add);
     }
     Map<String, Object> bound = new JedisFailoverProperties(Binder.get(environment)).values().all();
+    CompatibilitySetting.in(Binder.get(environment)); // It is checked, but is no client setting.
+    written.remove(CompatibilitySetting.PROPERTY);
     if (bound.size() != written.size()) {
       throw new IllegalStateException(written + " are written, bound are " + bound);
     }

@@ -22,7 +22,13 @@ class LettuceOnEachBootIT {
         CompatibilitySettingIT.class,
         RedisHealthIT.class,
         ListenerContainerIT.class,
-        RefreshGraceIT.class,
         SpringConsumersIT.class);
+  }
+
+  @Tag("alone")
+  @ParameterizedTest
+  @ValueSource(strings = {BootBuild.BOOT_3, "4.0.9"})
+  void aRefreshWaitsForCalls(String version, @TempDir Path directory) throws Exception {
+    BootTests.run(directory, version, RefreshGraceIT.class);
   }
 }
