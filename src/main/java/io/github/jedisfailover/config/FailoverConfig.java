@@ -672,8 +672,14 @@ public final class FailoverConfig {
      * @throws IllegalArgumentException if out of range
      */
     public Builder commandTimeout(Duration timeout) {
-      this.commandTimeout =
-          Checks.between("commandTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
+      Checks.between("commandTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
+      if (commandTimeout != null
+          && !socketTimeoutExplicit
+          && clientConfig.getSocketTimeoutMillis() == commandTimeout.toMillis()) {
+        // A copied configuration contains the socket timeout that the previous value has supplied.
+        socketTimeouts(Duration.ofMillis(clientConfig.getConnectionTimeoutMillis()), timeout);
+      }
+      this.commandTimeout = timeout;
       return this;
     }
 

@@ -30,6 +30,13 @@ class CommandTimeoutTest {
   }
 
   @Test
+  void aCopyFollowsANewValue() {
+    FailoverConfig.Builder copy = builder().commandTimeout(MINUTE).build().toBuilder();
+    assertThat(timeouts(copy.commandTimeout(Duration.ofSeconds(5))))
+        .isEqualTo("call 5000, socket 5000, fail fast 5000, check 2000");
+  }
+
+  @Test
   void aShortValueAppliesToEverything() {
     assertThat(timeouts(builder().commandTimeout(Duration.ofMillis(250))))
         .isEqualTo("call 250, socket 250, fail fast 250, check 0");

@@ -54,8 +54,11 @@ record BootHealthTypes(String prefix, boolean reactive) {
     return invoke(ClassUtils.getMethod(indicator(), "health", new Class<?>[0]), indicator);
   }
 
-  Object unknown() {
-    Object builder = invoke(ClassUtils.getMethod(type("Health"), "unknown"), null);
+  /**
+   * @param factory a static method of {@code Health}, such as {@code down}
+   */
+  Object withStatus(String factory) {
+    Object builder = invoke(ClassUtils.getMethod(type("Health"), factory), null);
     return invoke(ClassUtils.getMethod(builder.getClass(), "build"), builder);
   }
 

@@ -27,8 +27,18 @@ record BootTimeout(@Nullable Duration given, Compatibility compatibility) {
         CompatibilitySetting.in(properties));
   }
 
+  /**
+   * Returns the default of both timeouts. The first attempt gets the whole socket timeout, which
+   * therefore must not exceed an explicit {@code callTimeout}.
+   */
+  Duration commandTimeout(Map<String, Object> settings) {
+    FailoverConfig.Builder defaults = FailoverConfig.builder().commandTimeout(commandTimeout());
+    Duration call = ServiceSettings.parse(settings, "callTimeout", defaults).callTimeout();
+    return call.compareTo(commandTimeout()) < 0 ? call : commandTimeout();
+  }
+
   /** Returns Lettuce's command timeout within the client's range. For Lettuce, 0 is no limit. */
-  Duration commandTimeout() {
+  private Duration commandTimeout() {
     if (given == null) {
       return LETTUCE_DEFAULT;
     }

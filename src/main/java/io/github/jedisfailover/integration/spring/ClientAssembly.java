@@ -64,7 +64,7 @@ final class ClientAssembly {
         return startOn(service.get(), customizers);
       }
       JedisClientConfig connections = defaults.connections(details == null);
-      RedisFailover.Builder builder = defaults.builder(connections);
+      RedisFailover.Builder builder = defaults.builder(connections, values.all());
       if (properties.hasAdoptedSentinels()) {
         builder.sentinelClientConfig(tlsOf(connections));
       }
@@ -98,7 +98,7 @@ final class ClientAssembly {
       ServiceServer server, List<JedisFailoverBuilderCustomizer> customizers) {
     log.warn("{}", server);
     RedisFailover.Builder builder =
-        defaults.builder(server.connections()).settings(server.settings());
+        defaults.builder(server.connections(), server.settings()).settings(server.settings());
     customizers.forEach(c -> c.customize(builder));
     // A customizer must not lead a test back to the group.
     return builder

@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.ReturnType;
@@ -12,12 +13,26 @@ import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.data.redis.serializer.RedisSerializer;
 
 /**
- * Leaves the text that a script returns to the template's serializer, if the script declares a
- * number type such as {@code Integer}. That works with Spring's Jedis driver, but {@link
- * ScriptReplies} cannot distinguish these types from {@code Long}, and would convert the text.
+ * Decides who converts the text that a script with a number type returns, unless Lettuce is
+ * imitated. With the Jedis driver the template's serializer does, which works for {@code Integer}
+ * and JSON, for example. A connection does not learn the declared class, so template beans get an
+ * executor that converts the text for {@code Long}, and leaves all other classes as they are.
  */
 @NullMarked
 final class NumberScripts implements BeanPostProcessor {
+  private static final String EXECUTOR = DefaultScriptExecutor.class.getName();
+
+  /** The executor is among these frames, also behind the proxies of a connection. */
+  private static final int FRAMES = 40;
+
+  /** Returns whether a template has sent the current script, and will deserialize its reply. */
+  static boolean mayDeserialize() {
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames.limit(FRAMES).anyMatch(frame -> frame.getClassName().equals(EXECUTOR)));
+  }
+
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof RedisTemplate<?, ?> template) {
@@ -30,34 +45,54 @@ final class NumberScripts implements BeanPostProcessor {
   }
 
   private static <K> void install(RedisTemplate<K, ?> template) {
-    template.setScriptExecutor(
-        new DefaultScriptExecutor<>(template) {
-          @Override
-          protected <T> T eval(
-              RedisConnection connection,
-              RedisScript<T> script,
-              ReturnType type,
-              int keys,
-              byte[][] arguments,
-              RedisSerializer<T> serializer) {
-            Class<T> declared = script.getResultType();
-            boolean raw =
-                type == ReturnType.INTEGER
-                    && declared != null
-                    && !declared.isAssignableFrom(Long.class)
-                    && declared != long.class
-                    && imitatesJedis(template);
-            return super.eval(
-                connection, script, raw ? ReturnType.VALUE : type, keys, arguments, serializer);
-          }
-        });
+    template.setScriptExecutor(new Executor<>(template));
   }
 
-  private static boolean imitatesJedis(RedisTemplate<?, ?> template) {
-    return Optional.ofNullable(template.getConnectionFactory())
-                .flatMap(Proxies::availableTarget)
-                .orElse(null)
-            instanceof FailoverConnectionFactory ours
-        && ours.getCompatibility() == Compatibility.JEDIS;
+  private static final class Executor<K> extends DefaultScriptExecutor<K> {
+    private final RedisTemplate<K, ?> template;
+
+    Executor(RedisTemplate<K, ?> template) {
+      super(template);
+      this.template = template;
+    }
+
+    @Override
+    protected <T> T eval(
+        RedisConnection connection,
+        RedisScript<T> script,
+        ReturnType type,
+        int keys,
+        byte[][] arguments,
+        RedisSerializer<T> serializer) {
+      if (type != ReturnType.INTEGER || !imitatesJedis()) {
+        return super.eval(connection, script, type, keys, arguments, serializer);
+      }
+      RedisSerializer<T> reader =
+          script.getResultType() == Long.class ? new LongText<>(serializer) : serializer;
+      return super.eval(connection, script, ReturnType.VALUE, keys, arguments, reader);
+    }
+
+    private boolean imitatesJedis() {
+      return Optional.ofNullable(template.getConnectionFactory())
+                  .flatMap(Proxies::availableTarget)
+                  .orElse(null)
+              instanceof FailoverConnectionFactory ours
+          && ours.getCompatibility() == Compatibility.JEDIS;
+    }
+  }
+
+  /** Leaves a value that is no decimal number to the template's serializer. */
+  private record LongText<T>(RedisSerializer<T> other) implements RedisSerializer<T> {
+    @Override
+    public byte[] serialize(@Nullable T value) {
+      return other.serialize(value);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The script has declared this type.
+    public @Nullable T deserialize(byte @Nullable [] bytes) {
+      Long number = bytes == null ? null : ScriptReplies.parse(bytes);
+      return number == null ? other.deserialize(bytes) : (T) number;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
 import java.lang.reflect.Method;
@@ -98,9 +99,23 @@ final class RedisHealthLimit implements BeanPostProcessor {
         .isPresent();
   }
 
-  /** Until a check has ended, the status is {@code UNKNOWN}, which fails no probe. */
-  private static Object limited(BootHealthTypes types, Object indicator) {
-    HealthCheckInFlight inFlight = new HealthCheckInFlight(types.unknown());
+  private boolean startsWithoutMaster() {
+    JedisFailoverProperties properties =
+        beans.getBeanProvider(JedisFailoverProperties.class).getIfUnique();
+    return properties != null
+        && ServiceSettings.parse(
+                properties.values().all(), "startTimeout", FailoverConfig.builder())
+            .startTimeout()
+            .isZero();
+  }
+
+  /**
+   * Until a check has ended, the status is {@code UNKNOWN}, which fails no probe. If the start has
+   * not waited for a master, it is {@code DOWN}, so that the application does not appear ready.
+   */
+  private Object limited(BootHealthTypes types, Object indicator) {
+    HealthCheckInFlight inFlight =
+        new HealthCheckInFlight(types.withStatus(startsWithoutMaster() ? "down" : "unknown"));
     Supplier<Object> check = () -> types.health(indicator);
     return types.indicator(
         types.reactive()

@@ -19,11 +19,14 @@ import redis.clients.jedis.exceptions.JedisDataException;
 record ScriptReplies(ReturnType declared, Compatibility compatibility) {
   private static final byte[] EVAL = "EVAL".getBytes(StandardCharsets.US_ASCII);
 
-  /** A caller that has declared a number would fail when it casts the driver's text. */
+  /**
+   * A caller that has declared a number fails when it casts text that no serializer has converted.
+   */
   @Nullable Object alone(@Nullable Object reply) {
     if (declared == ReturnType.INTEGER && reply instanceof byte[] text) {
       Long number = parse(text);
-      if (number != null) {
+      if (number != null
+          && (compatibility == Compatibility.LETTUCE || !NumberScripts.mayDeserialize())) {
         return number;
       }
     }
@@ -90,7 +93,7 @@ record ScriptReplies(ReturnType declared, Compatibility compatibility) {
     return value;
   }
 
-  private static @Nullable Long parse(byte[] text) {
+  static @Nullable Long parse(byte[] text) {
     try {
       return Long.valueOf(ServerReplies.text(text));
     } catch (NumberFormatException e) {

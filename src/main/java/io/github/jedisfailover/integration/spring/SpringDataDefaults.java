@@ -4,6 +4,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
@@ -117,11 +118,11 @@ final class SpringDataDefaults {
   }
 
   /** Returns a builder with Boot's properties, which the settings and customizers can override. */
-  RedisFailover.Builder builder(JedisClientConfig connections) {
+  RedisFailover.Builder builder(JedisClientConfig connections, Map<String, Object> settings) {
     RedisFailover.Builder builder =
         RedisFailover.builder().clientConfig(connections).poolConfig(pool());
     if (timeout.compatibility() == Compatibility.LETTUCE) {
-      return builder.commandTimeout(timeout.commandTimeout()).readFrom(ReadFrom.MASTER);
+      return builder.commandTimeout(timeout.commandTimeout(settings)).readFrom(ReadFrom.MASTER);
     }
     // Any other value is evidently explicit, and may be outside the setter's range, as 0 is.
     if (connections.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT) {

@@ -5,13 +5,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.core.Cursor;
+import org.springframework.data.redis.core.ScanCursor;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Throws Spring's exceptions from a cursor of the Jedis driver, which calls the client directly.
+ * Like the cursors of both drivers, it is a {@code ScanCursor}.
  */
 @NullMarked
-final class TranslatingCursor<T> implements Cursor<T> {
+final class TranslatingCursor<T> extends ScanCursor<T> {
   private final Cursor<T> cursor;
   private final TranslatingConnection connection;
 
@@ -23,7 +25,8 @@ final class TranslatingCursor<T> implements Cursor<T> {
   /** Opening a cursor sends its first command. */
   static Cursor<?> open(Supplier<@Nullable Object> scan, TranslatingConnection connection) {
     try {
-      return new TranslatingCursor<>((Cursor<?>) Objects.requireNonNull(scan.get()), connection);
+      return new TranslatingCursor<>((Cursor<?>) Objects.requireNonNull(scan.get()), connection)
+          .open();
     } catch (JedisException e) {
       throw connection.convertJedisAccessException(e);
     }
@@ -69,7 +72,12 @@ final class TranslatingCursor<T> implements Cursor<T> {
   }
 
   @Override
-  public void close() {
+  protected void doOpen(CursorId first) {
+    // The driver's cursor is open already.
+  }
+
+  @Override
+  protected void doClose() {
     cursor.close();
   }
 }

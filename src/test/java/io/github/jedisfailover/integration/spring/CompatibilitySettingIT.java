@@ -78,9 +78,10 @@ class CompatibilitySettingIT {
     "lettuce, 0, enabled=true, LETTUCE 3600000 3600000 MASTER, ''",
     "lettuce, 30d, enabled=true, LETTUCE 3600000 3600000 MASTER, ''",
     "lettuce, 250ms, call-timeout=5s, LETTUCE 5000 250 MASTER, ''",
+    "lettuce, '', call-timeout=1s, LETTUCE 1000 1000 MASTER, ''",
     "lettuce, '', socket-timeout=2s, LETTUCE 60000 2000 MASTER, ''",
     "lettuce, '', read-from=replica-preferred, LETTUCE 60000 60000 REPLICA_PREFERRED, ''",
-    "lettuce, '', uri=redis://localhost?callTimeout=3s, LETTUCE 3000 60000 MASTER, ''",
+    "lettuce, '', uri=redis://localhost?callTimeout=3s, LETTUCE 3000 3000 MASTER, ''",
     "lettuce, '', preset=fast-failover, LETTUCE 5000 1000 MASTER, ''",
     "lettuce, '', preset=read-heavy, LETTUCE 60000 60000 REPLICA_PREFERRED, ''"
   })

@@ -37,6 +37,7 @@ import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.Cursor;
 import org.springframework.data.redis.core.RedisTemplate;
+import org.springframework.data.redis.core.ScanCursor;
 import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -224,7 +225,7 @@ class DriverRulesIT {
   void aScriptsReplyIsConvertedOnlyWhereTheCallWouldThrow() {
     connect();
 
-    assertThat(script("'5'", Long.class)).isEqualTo(5L);
+    assertThat(run(Way.ALONE, eval("'5'", ReturnType.INTEGER))).isEqualTo(5L);
     assertThat(script("0", List.class)).isEqualTo(List.of(0L));
     assertThat(script("'true'", Boolean.class)).isEqualTo(true);
     assertThat(script("'OK'", Long.class)).isEqualTo("OK");
@@ -240,23 +241,26 @@ class DriverRulesIT {
   }
 
   @Test
-  void aTemplateBeanStillDeserializesAnotherNumberType() {
+  void numericTextBecomesTheDeclaredNumber() {
     connect();
     RedisTemplate<String, Integer> numbers = new RedisTemplate<>();
     numbers.setConnectionFactory(factory);
     numbers.setValueSerializer(new GenericToStringSerializer<>(Integer.class));
+    numbers.afterPropertiesSet();
+    Function<Class<?>, Object> five =
+        type -> numbers.execute(RedisScript.of("return '5'", type), List.of());
+
+    assertThat(five.apply(Integer.class)).as("not a bean").isEqualTo(5);
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(SpringDataBeansAutoConfiguration.class))
-        .withBean(RedisTemplate.class, () -> numbers)
+        .withBean("numbers", RedisTemplate.class, () -> numbers)
+        .withBean("strings", StringRedisTemplate.class, () -> template)
         .run(
             context -> {
-              assertThat(
-                      (Object)
-                          numbers.execute(RedisScript.of("return '5'", Integer.class), List.of()))
-                  .isEqualTo(5);
-              assertThat(
-                      (Object) numbers.execute(RedisScript.of("return '5'", Long.class), List.of()))
-                  .isEqualTo(5L);
+              assertThat(five.apply(Integer.class)).isEqualTo(5);
+              assertThat(five.apply(Long.class)).isEqualTo(5L);
+              assertThat(script("'5'", Long.class)).isEqualTo(5L);
+              assertThat(script("'OK'", Long.class)).isEqualTo("OK");
             });
   }
 
@@ -285,6 +289,7 @@ class DriverRulesIT {
             template.opsForSet().scan("s", ScanOptions.NONE),
             factory.getConnection().zSetCommands().zScan(bytes("z"), ScanOptions.NONE));
 
+    assertThat(cursors.get(3)).isInstanceOf(ScanCursor.class);
     node.kill();
 
     cursors.parallelStream()

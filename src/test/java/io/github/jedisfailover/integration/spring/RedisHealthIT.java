@@ -149,6 +149,13 @@ class RedisHealthIT {
   }
 
   @Test
+  void anApplicationThatHasNeverReachedRedisIsNotReady() {
+    node.freeze();
+    application("jedis-failover.start-timeout=0")
+        .run(context -> assertThat(redis(context)).startsWith("DOWN"));
+  }
+
+  @Test
   void onlyTheLibrarysMembersOfACompositeAreLimited() {
     application("management.health.jedis-failover.enabled=false")
         .withUserConfiguration(TwoFactories.class)
