@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.util.CustomizableThreadCreator;
 
 /**
@@ -44,18 +45,26 @@ final class SubscriptionThreads implements Executor {
       tasks.get().execute(subscription);
       return;
     }
+    Runnable decorated = decorate(subscription, tasks.get());
     Thread thread =
         creator.createThread(
             () -> {
               running.add(Thread.currentThread());
               try {
-                subscription.run();
+                decorated.run();
               } finally {
                 running.remove(Thread.currentThread());
               }
             });
     thread.setDaemon(usesDaemons(tasks.get()));
     thread.start();
+  }
+
+  /** Messages are dispatched from the subscription, so listeners get their context from it. */
+  private static Runnable decorate(Runnable subscription, Executor executor) {
+    return Reflective.field(executor, "taskDecorator") instanceof TaskDecorator decorator
+        ? decorator.decorate(subscription)
+        : subscription;
   }
 
   /** Only a task can tell, because many executors hide their thread factory. */

@@ -32,6 +32,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.data.redis.connection.MessageListener;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -116,6 +117,33 @@ class ListenerContainerIT {
             return target.get();
           }
         });
+  }
+
+  @Test
+  void listenersKeepTheContextOfATaskDecorator() {
+    ThreadLocal<String> tenant = new ThreadLocal<>();
+    SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+    executor.setTaskDecorator(
+        task -> {
+          String submitter = tenant.get();
+          return () -> {
+            tenant.set(submitter);
+            task.run();
+          };
+        });
+    tenant.set("first");
+    application(
+            factory,
+            container -> {
+              container.setTaskExecutor(executor);
+              container.addMessageListener(
+                  (message, pattern) -> received.add(tenant.get()), ChannelTopic.of("who"));
+            })
+        .run(
+            context -> {
+              node.command("PUBLISH", "who", "");
+              await().untilAsserted(() -> assertThat(received).containsExactly("first"));
+            });
   }
 
   @ParameterizedTest
