@@ -67,8 +67,11 @@ final class NumberScripts implements BeanPostProcessor {
       if (type != ReturnType.INTEGER || !imitatesJedis()) {
         return super.eval(connection, script, type, keys, arguments, serializer);
       }
+      Class<T> declared = script.getResultType(); // Kotlin declares the primitive type.
       RedisSerializer<T> reader =
-          script.getResultType() == Long.class ? new LongText<>(serializer) : serializer;
+          declared == Long.class || declared == long.class
+              ? new LongText<>(serializer)
+              : serializer;
       return super.eval(connection, script, ReturnType.VALUE, keys, arguments, reader);
     }
 

@@ -259,6 +259,7 @@ class DriverRulesIT {
             context -> {
               assertThat(five.apply(Integer.class)).isEqualTo(5);
               assertThat(five.apply(Long.class)).isEqualTo(5L);
+              assertThat(five.apply(long.class)).isEqualTo(5L);
               assertThat(script("'5'", Long.class)).isEqualTo(5L);
               assertThat(script("'OK'", Long.class)).isEqualTo("OK");
             });
