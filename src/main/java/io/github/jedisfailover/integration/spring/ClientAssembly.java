@@ -5,6 +5,8 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -79,6 +81,19 @@ final class ClientAssembly {
       throw new WrongSettingException(e, note);
     } catch (MasterUnavailableException e) {
       throw note.isEmpty() ? e : new MasterUnavailableException(e.getMessage() + note, e);
+    }
+  }
+
+  /** Starts the successor of a refreshed client, also during an outage. */
+  RedisFailover restart(
+      JedisFailoverConnectionDetails details, List<JedisFailoverBuilderCustomizer> customizers) {
+    try {
+      return start(details, customizers);
+    } catch (MasterUnavailableException outage) {
+      // Without a client, each caller in turn would wait for another start.
+      List<JedisFailoverBuilderCustomizer> changes = new ArrayList<>(customizers);
+      changes.add(builder -> builder.startTimeout(Duration.ZERO));
+      return start(details, changes);
     }
   }
 

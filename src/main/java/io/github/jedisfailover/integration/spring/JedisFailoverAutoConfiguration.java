@@ -3,12 +3,9 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -102,7 +99,7 @@ public final class JedisFailoverAutoConfiguration {
     ClientAssembly assembly = new ClientAssembly(defaults, current);
     RedisFailover failover =
         refreshed
-            ? restart(assembly, details.getIfAvailable(), changes)
+            ? assembly.restart(details.getIfAvailable(), changes)
             : assembly.start(details.getIfAvailable(), changes);
     BootTimeout timeout = BootTimeout.in(binder);
     timeout
@@ -113,20 +110,6 @@ public final class JedisFailoverAutoConfiguration {
       factory.setCompatibility(timeout.compatibility()); // It outlives a refreshed client.
     }
     return failover;
-  }
-
-  private static RedisFailover restart(
-      ClientAssembly assembly,
-      JedisFailoverConnectionDetails details,
-      List<JedisFailoverBuilderCustomizer> customizers) {
-    try {
-      return assembly.start(details, customizers);
-    } catch (MasterUnavailableException outage) {
-      // Without a client, each caller in turn would wait for another start.
-      List<JedisFailoverBuilderCustomizer> changes = new ArrayList<>(customizers);
-      changes.add(builder -> builder.startTimeout(Duration.ZERO));
-      return assembly.start(details, changes);
-    }
   }
 
   /** The whole in one, up to Jedis 7.1. */
