@@ -54,13 +54,7 @@ final class SpringHints implements RuntimeHintsRegistrar {
           "org.springframework.core.task.SimpleAsyncTaskExecutor",
           List.of("taskDecorator"),
           "org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor",
-          List.of("taskDecorator"),
-          "redis.clients.jedis.PipeliningBase",
-          List.of("commandObjects"),
-          "redis.clients.jedis.UnifiedJedis",
-          List.of("commandObjects"),
-          "redis.clients.jedis.CommandObjects",
-          List.of("keyPreProcessor"));
+          List.of("taskDecorator"));
 
   /** Each of these interfaces has a proxy, which may pass on a call by reflection. */
   private static final List<String> PROXIES =
