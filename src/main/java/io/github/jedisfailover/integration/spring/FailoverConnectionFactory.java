@@ -98,12 +98,18 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
   /**
    * Selects the driver whose results and exception types new connections have. Timeouts and the
    * read policy belong to the client, and do not change.
+   *
+   * @param compatibility the driver to imitate
    */
   public void setCompatibility(Compatibility compatibility) {
     this.compatibility = Objects.requireNonNull(compatibility, "compatibility");
   }
 
-  /** Returns the driver that connections imitate. The default is {@link Compatibility#JEDIS}. */
+  /**
+   * Returns the driver that connections imitate.
+   *
+   * @return {@link Compatibility#JEDIS} by default
+   */
   public Compatibility getCompatibility() {
     return compatibility;
   }
