@@ -18,7 +18,7 @@ final class Crowd implements AutoCloseable {
 
   private final int size;
   private final int timedOneOf;
-  private volatile Shift shift = new Shift(null, 0);
+  private volatile Shift shift = new Shift(null, 0, false);
 
   /**
    * @param cpuMicros the CPU time of this JVM per call
@@ -27,6 +27,7 @@ final class Crowd implements AutoCloseable {
 
   private static final class Shift {
     final IntConsumer call; // null makes the threads exit
+    final boolean loops;
     final CompletableFuture<Shift> next = new CompletableFuture<>();
     final CountDownLatch begun;
     final CountDownLatch ended;
@@ -36,8 +37,9 @@ final class Crowd implements AutoCloseable {
     volatile boolean over;
     volatile RuntimeException failure;
 
-    Shift(IntConsumer call, int size) {
+    Shift(IntConsumer call, int size, boolean loops) {
       this.call = call;
+      this.loops = loops;
       begun = new CountDownLatch(size);
       ended = new CountDownLatch(size);
     }
@@ -68,6 +70,10 @@ final class Crowd implements AutoCloseable {
   private void work(Shift now, int caller) {
     now.begun.countDown();
     try {
+      if (!now.loops) {
+        now.call.accept(caller);
+        return;
+      }
       for (int i = caller; !now.over; i++) {
         long start = i % timedOneOf == 0 ? System.nanoTime() : 0;
         now.call.accept(caller);
@@ -88,9 +94,7 @@ final class Crowd implements AutoCloseable {
 
   /** Waits up to {@code millis} for all threads to start, and then measures for that long. */
   Turn turn(IntConsumer call, long millis) throws InterruptedException {
-    Shift now = new Shift(call, size);
-    shift.next.complete(now);
-    shift = now;
+    Shift now = begin(call, true);
     now.begun.await(millis, TimeUnit.MILLISECONDS);
     long cpu = cpuNanos();
     long start = System.nanoTime();
@@ -101,13 +105,33 @@ final class Crowd implements AutoCloseable {
     double cpuMicros = (cpuNanos() - cpu) / 1e3 / calls;
     now.over = true;
     // The latencies of calls that are still in flight are included.
-    if (!now.ended.await(1, TimeUnit.MINUTES)) {
+    awaitEnd(now, 0);
+    return new Turn(perSecond, cpuMicros, p99Millis(now.times));
+  }
+
+  /** Runs a task of about {@code millis} once on each thread, and waits for all of them. */
+  void runOnce(IntConsumer task, long millis) throws InterruptedException {
+    awaitEnd(begin(task, false), millis);
+  }
+
+  int size() {
+    return size;
+  }
+
+  private Shift begin(IntConsumer call, boolean loops) {
+    Shift now = new Shift(call, size, loops);
+    shift.next.complete(now);
+    shift = now;
+    return now;
+  }
+
+  private static void awaitEnd(Shift now, long expectedMillis) throws InterruptedException {
+    if (!now.ended.await(expectedMillis + TimeUnit.MINUTES.toMillis(1), TimeUnit.MILLISECONDS)) {
       throw new IllegalStateException(now.ended.getCount() + " callers hang");
     }
     if (now.failure != null) {
       throw now.failure;
     }
-    return new Turn(perSecond, cpuMicros, p99Millis(now.times));
   }
 
   private static double p99Millis(AtomicLongArray times) {
@@ -119,13 +143,14 @@ final class Crowd implements AutoCloseable {
     return Math.pow(2, (step + 0.5) / STEPS_PER_DOUBLING) / 1e6;
   }
 
-  private static long cpuNanos() {
+  /** Returns the CPU time of this JVM, including its compiler and garbage collector. */
+  static long cpuNanos() {
     return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
         .getProcessCpuTime();
   }
 
   @Override
   public void close() {
-    shift.next.complete(new Shift(null, 0));
+    shift.next.complete(new Shift(null, 0, false));
   }
 }

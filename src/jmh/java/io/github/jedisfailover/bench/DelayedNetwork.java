@@ -8,6 +8,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
@@ -80,13 +81,24 @@ final class DelayedNetwork {
     return nodes;
   }
 
+  /** Also writes data to the master, and waits until the replicas have it. */
+  static List<NodeAddress> startGroup(RedisServers servers, int replicas, Consumer<Jedis> prepare) {
+    List<NodeAddress> nodes = startGroup(servers, replicas);
+    try (Jedis master = new Jedis(nodes.get(0).host(), nodes.get(0).port())) {
+      prepare.accept(master);
+      master.waitReplicas(replicas, 0);
+    }
+    return nodes;
+  }
+
+  /** Returns the address at which a node responds without the delay. */
+  static NodeAddress undelayed(NodeAddress remote) {
+    return new NodeAddress(LOCAL, remote.port());
+  }
+
   private static RedisNode start(RedisServers servers, NodeAddress remote) {
     return servers.start(
-        new NodeAddress(LOCAL, remote.port()),
-        "--protected-mode",
-        "no",
-        "--replica-announce-ip",
-        REMOTE);
+        undelayed(remote), "--protected-mode", "no", "--replica-announce-ip", REMOTE);
   }
 
   private static void replicate(RedisNode replica, NodeAddress master) {

@@ -157,7 +157,7 @@ public final class NetworkSpeed {
         Rounds.warmUp(crowd, calls(writePercent), options.number("--warm-up", 6), turnMillis);
       }
       for (int writePercent : writePercents) {
-        Rounds rounds =
+        Rounds<Crowd.Turn> rounds =
             Rounds.run(crowd, calls(writePercent), options.number("--rounds", 8), turnMillis);
         for (String name : subjects.keySet()) {
           System.out.printf(
@@ -167,7 +167,9 @@ public final class NetworkSpeed {
               rounds.median(name, Crowd.Turn::perSecond),
               rounds.median(name, Crowd.Turn::p99Millis),
               rounds.median(name, Crowd.Turn::cpuMicros),
-              subjects.containsKey(LETTUCE) ? Turns.withInterval(rounds.ratios(name, LETTUCE)) : "",
+              subjects.containsKey(LETTUCE)
+                  ? Turns.withInterval(rounds.ratios(name, LETTUCE, Crowd.Turn::perSecond))
+                  : "",
               name);
         }
       }

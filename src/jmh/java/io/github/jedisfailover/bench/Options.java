@@ -33,6 +33,10 @@ record Options(List<String> arguments) {
     return Integer.parseInt(text(name, Integer.toString(otherwise)));
   }
 
+  List<Integer> numbers(String name, String otherwise) {
+    return list(name, otherwise).stream().map(Integer::valueOf).toList();
+  }
+
   Path jdk() {
     return Path.of(text("--jdk", System.getProperty("java.home")));
   }

@@ -55,11 +55,7 @@ public final class SpringSpeed {
       return;
     }
     try (RedisServers servers = RedisServers.open()) {
-      List<NodeAddress> nodes = DelayedNetwork.startGroup(servers, 2);
-      try (Jedis master = new Jedis(nodes.get(0).host(), nodes.get(0).port())) {
-        SpringWorkload.prepare(master);
-        master.waitReplicas(2, 0);
-      }
+      List<NodeAddress> nodes = DelayedNetwork.startGroup(servers, 2, SpringWorkload::prepare);
       DelayedNetwork.describe(servers, nodes.get(0));
       // An idle application stays the leader, so that the restarts cause no election.
       try (SpringVariant leader = new SpringVariant("defaults", nodes)) {
@@ -73,8 +69,7 @@ public final class SpringSpeed {
     List<String> workloads =
         options.list(
             "--workloads", "cache,limiter,ranking,session,page,pipeline,transaction," + OBSERVED);
-    List<Integer> threadCounts =
-        options.list("--threads", "4,32,200").stream().map(Integer::valueOf).toList();
+    List<Integer> threadCounts = options.numbers("--threads", "4,32,200");
     for (String workload : workloads) {
       row(workload, WARM_UP_THREADS, options.number("--warm-up", 2), 0);
     }
@@ -126,11 +121,12 @@ public final class SpringSpeed {
         calls.put(variant, caller -> workload.request(template));
       }
       Rounds.warmUp(crowd, calls, warmUps, turnMillis);
-      Rounds rounds = Rounds.run(crowd, calls, measured, turnMillis);
+      Rounds<Crowd.Turn> rounds = Rounds.run(crowd, calls, measured, turnMillis);
       variants.values().forEach(SpringVariant::checkObservations);
       for (String variant : rounds.turns().keySet()) {
         List<Double> speeds = rounds.of(variant, Crowd.Turn::perSecond);
-        List<Double> ratios = rounds.ratios(variant, variantsOf(name).get(0));
+        List<Double> ratios =
+            rounds.ratios(variant, variantsOf(name).get(0), Crowd.Turn::perSecond);
         System.out.printf(
             "%-11s %7d %,10.0f %,7.0f to %,6.0f %5.2f %6.2f to %4.2f %8.1f %8.1f  %-12s %s%n",
             name,

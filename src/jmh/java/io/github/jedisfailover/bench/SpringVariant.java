@@ -18,8 +18,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
  * A Spring Boot application with one Redis configuration. Its name is {@code lettuce}, {@code
- * defaults}, {@code pool-200} or {@code preset}. {@code +observed} adds an observation registry,
- * and {@code +NAME=VALUE} sets the property {@code jedis-failover.NAME}.
+ * defaults}, {@code pool-200}, {@code preset} or {@code readme}. {@code +observed} adds an
+ * observation registry, and {@code +NAME=VALUE} sets the property {@code jedis-failover.NAME}.
  */
 final class SpringVariant implements AutoCloseable {
   private static final String OBSERVED = "observed";
@@ -72,6 +72,7 @@ final class SpringVariant implements AutoCloseable {
           case "defaults" -> DEFAULTS;
           case "pool-200" -> DEFAULTS + "+" + POOL_200;
           case "preset" -> "preset=standard";
+          case "readme" -> "preset=standard+retry-writes=true";
           default -> throw new IllegalArgumentException("Unknown variant " + name);
         };
     String hosts = nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));

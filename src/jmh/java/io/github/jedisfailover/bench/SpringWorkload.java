@@ -37,9 +37,9 @@ enum SpringWorkload {
   private static final int PIPELINED = 10;
   private static final int ONE_WRITE_IN = 5;
   private static final String BOARD = "board";
-  private static final String VALUE = "v".repeat(100);
+  static final String VALUE = "v".repeat(100);
   private static final String LARGE_VALUE = "p".repeat(20_000);
-  private static final Duration TIME_TO_LIVE = Duration.ofHours(1);
+  static final Duration TIME_TO_LIVE = Duration.ofHours(1);
   private static final RedisScript<Long> COUNT =
       RedisScript.of(
           """
@@ -76,7 +76,8 @@ enum SpringWorkload {
     }
   }
 
-  private static boolean writes() {
+  /** Returns true for one request in five. */
+  static boolean writes() {
     return ThreadLocalRandom.current().nextInt(ONE_WRITE_IN) == 0;
   }
 
