@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
 import io.github.jedisfailover.internal.client.execution.consistency.MasterSilence;
+import io.github.jedisfailover.internal.client.execution.consistency.OffsetQueries;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadRequirement;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
@@ -39,6 +40,7 @@ public final class Views {
   private final RoutedConnections connections;
   private final InfoRefusals refusals;
   private final MasterSilence master;
+  private final OffsetQueries queries;
   private final ClientCache cache; // null without client-side caching
   // What all others share their parts with:
   private final RoutingExecutor unguarded;
@@ -54,8 +56,8 @@ public final class Views {
     String client = context.config().clientName();
     this.refusals = new InfoRefusals(context.clock(), client);
 
-    this.master =
-        new MasterSilence(routes, context.clock(), client, context.watch().reads(), refusals);
+    this.master = new MasterSilence(routes, context.clock(), client, context.watch().reads());
+    this.queries = new OffsetQueries(context.clock().nanos());
     this.context = context;
     this.routes = routes;
     this.probes = probes;
@@ -126,7 +128,7 @@ public final class Views {
   }
 
   private ReadGuard guard(ReadFrom policy, ReadRequirement past) {
-    return new ReadGuard(probes, context.clock(), master, refusals, policy, past);
+    return new ReadGuard(probes, context.clock(), master, refusals, queries, policy, past);
   }
 
   /** A session that begins at this position, or with nothing to see. */

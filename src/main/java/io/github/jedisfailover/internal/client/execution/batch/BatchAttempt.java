@@ -203,7 +203,11 @@ final class BatchAttempt {
 
     @Override
     public Void receive() {
-      replyBefore = checksBefore ? connection.questions().replyWithin(timeoutMillis) : null;
+      if (checksBefore) {
+        replyBefore = connection.questions().replyWithin(timeoutMillis);
+      } else {
+        connection.questions().limitFirstByte(timeoutMillis);
+      }
       BatchAttempt.this.receive(connection, commands);
       replyAfter = checksAfter ? connection.questions().replyWithin(0) : null;
       return null;

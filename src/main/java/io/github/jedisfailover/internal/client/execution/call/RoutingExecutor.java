@@ -224,7 +224,11 @@ public final class RoutingExecutor implements CommandExecutor {
       trace.at(lane.pool());
     }
     try {
-      return first(table, lane, command, start, cost, proof, null);
+      T reply = first(table, lane, command, start, cost, proof, null);
+      if (proof != null) {
+        guard.servedByProof(start);
+      }
+      return reply;
     } catch (TooStaleException e) {
       return guarded(command, turn, table, start, trace).run();
     } catch (RuntimeException e) {

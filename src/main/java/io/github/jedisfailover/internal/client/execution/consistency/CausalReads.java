@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.OwnedThreadLocal;
 import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -124,6 +125,18 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     return LastWriteTimes.later(message, since) == since ? message : since;
   }
 
+  /**
+   * Returns whether a read may depend on a write that this node has not run, and would lack if it
+   * has been demoted. Such a write precedes a Pub/Sub message, or comes from a client that has
+   * switched to another master.
+   */
+  boolean dependsOnRole(NodeEvidence master) {
+    LastWriteTimes times = writeTimes;
+    long published = times.lastPublished();
+    return !Objects.equals(ownMaster, times.latestMaster())
+        || published != LastWriteTimes.NEVER && !master.wasMasterSince(published);
+  }
+
   /** Records a read of a reply that the master sent before this time. */
   void readFromCache(long receivedAt) {
     if (isMonotonic()) {
@@ -231,7 +244,7 @@ public final class CausalReads implements ReadRequirement, CommandListener {
   /** Makes later reads observe everything that the sender of a message wrote before it. */
   @Override
   public void messageReceived() {
-    writeTimes.messageReceived(clock.nanos());
+    writeTimes.publishedMessageReceived(clock.nanos());
   }
 
   @Override

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * One round trip of a guarded read: an optional check ({@code INFO} or {@code PING}), the read or a
+ * One round trip of a guarded read: an optional check (of the offset or the role), the read or a
  * pipeline of reads, and another optional check, all in one packet. {@link ReadGuard} chooses the
  * checks and evaluates their replies. The implementations only transport them, over a borrowed or a
  * shared connection. An instance is used once, by one thread.
@@ -21,7 +21,7 @@ public interface Exchange<T> {
   /**
    * Submits the read between two checks. They are sent no later than in {@link #receive}.
    *
-   * @param timeoutMillis the longest wait for the reply to {@code before}; 0 for the socket timeout
+   * @param timeoutMillis the longest wait for the first reply to begin; 0 for the socket timeout
    */
   void submit(
       @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after);

@@ -26,6 +26,7 @@ public final class LastWriteTimes {
   private final AtomicLongArray threads = new AtomicLongArray(SLOTS);
   private final AtomicLong anything = new AtomicLong();
   private final AtomicLong lastMessage = new AtomicLong();
+  private final AtomicLong lastPublished = new AtomicLong();
   private final AtomicLong lastUntracked = new AtomicLong();
   private volatile @Nullable NodeAddress latestMaster;
 
@@ -57,6 +58,12 @@ public final class LastWriteTimes {
     lastMessage.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
   }
 
+  /** Records a Pub/Sub message, which unlike a job or a lock may come from a replica. */
+  void publishedMessageReceived(long nanos) {
+    lastPublished.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
+    messageReceived(nanos);
+  }
+
   /** Records the end of a write for which Redis sends no invalidations. */
   void changedUntracked(long nanos) {
     lastUntracked.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
@@ -73,6 +80,10 @@ public final class LastWriteTimes {
 
   long lastMessage() {
     return lastMessage.get();
+  }
+
+  long lastPublished() {
+    return lastPublished.get();
   }
 
   long lastUntracked() {
@@ -105,6 +116,7 @@ public final class LastWriteTimes {
     }
     anything.accumulateAndGet(other.anything.get(), LastWriteTimes::later);
     lastMessage.accumulateAndGet(other.lastMessage.get(), LastWriteTimes::later);
+    lastPublished.accumulateAndGet(other.lastPublished.get(), LastWriteTimes::later);
     lastUntracked.accumulateAndGet(other.lastUntracked.get(), LastWriteTimes::later);
   }
 

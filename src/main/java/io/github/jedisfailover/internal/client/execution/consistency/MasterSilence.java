@@ -8,15 +8,13 @@ import io.github.jedisfailover.internal.client.execution.stats.ReadCounts;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides from the master's {@link NodeEvidence} whether one client's reads continue without the
- * master, and logs that state. It also limits how often a read queries the master's offset in its
- * packet. Thread-safe.
+ * master, and logs that state. Thread-safe.
  */
 @NullMarked
 public final class MasterSilence {
@@ -29,8 +27,6 @@ public final class MasterSilence {
   /** The limit that applies until a round trip has been measured. */
   private static final int FIRST_TIMEOUT_MILLIS = 500;
 
-  private static final long QUERY_INTERVAL_NANOS = 250_000;
-
   /** Only an outage that lasts this long is logged. */
   private static final long LOG_AFTER_NANOS = 3_000_000_000L;
 
@@ -39,30 +35,14 @@ public final class MasterSilence {
   private final Routes routes;
   private final MonotonicClock clock;
   private final String client;
-  private final InfoRefusals refusals;
-  private final AtomicLong lastAsked;
   private final AtomicBoolean logged = new AtomicBoolean();
   private volatile long silentSince; // 0 while reads use the master.
 
-  public MasterSilence(
-      Routes routes, MonotonicClock clock, String client, ReadCounts reads, InfoRefusals refusals) {
+  public MasterSilence(Routes routes, MonotonicClock clock, String client, ReadCounts reads) {
     this.routes = routes;
     this.clock = clock;
     this.client = client;
-    this.refusals = refusals;
-    this.lastAsked = new AtomicLong(clock.nanos() - QUERY_INTERVAL_NANOS);
     reads.watch(this::isSilent);
-  }
-
-  /**
-   * Returns whether this read should query the offset. Only one of several concurrent reads does.
-   */
-  boolean isDue() {
-    long now = clock.nanos();
-    long last = lastAsked.get();
-    return !refusals.isByMaster()
-        && now - last >= QUERY_INTERVAL_NANOS
-        && lastAsked.compareAndSet(last, now);
   }
 
   /** Runs a read that may keep the master from responding to any other client. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.consistency.ReadChecks.Check;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Need;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException.Reason;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -29,8 +31,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 /**
  * Lets a read to a replica only if the replica is proven to have what the read must see. The master
  * needs only a proof of its role, and gives one: a read that goes there asks for its offset in the
- * same packet, and the next read asks a replica in the same way. Only bounds on the lag need probes
- * of their own. Thread-safe.
+ * same packet if {@link OffsetQueries} allows it, and the next read asks a replica in the same way.
+ * Only bounds on the lag need probes of their own. Thread-safe.
  */
 public final class ReadGuard {
   /** A replica that lacked something is not asked again sooner. */
@@ -47,6 +49,7 @@ public final class ReadGuard {
   private final MonotonicClock clock;
   private final MasterSilence master;
   private final InfoRefusals refusals;
+  private final OffsetQueries queries;
   private final Need bounds;
   private final Duration pace;
   private final ReadRequirement past;
@@ -57,9 +60,11 @@ public final class ReadGuard {
       MonotonicClock clock,
       MasterSilence master,
       InfoRefusals refusals,
+      OffsetQueries queries,
       ReadFrom policy,
       ReadRequirement past) {
     this.refusals = refusals;
+    this.queries = queries;
     this.probes = probes;
     this.clock = clock;
     this.master = master;
@@ -134,6 +139,11 @@ public final class ReadGuard {
     return known != null && known.proven() && known.provenNanos() - since >= 0;
   }
 
+  /** Records that a replica has served a read because of its {@link #proof}. */
+  public void servedByProof(long start) {
+    queries.movedRead(start);
+  }
+
   /** Whether any state of the node will do. A master that says nothing is left to writes. */
   public boolean needsNoProof(Lane lane, long since) {
     return isMaster(lane) ? !master.isSilent() : since == LastWriteTimes.NEVER;
@@ -181,8 +191,7 @@ public final class ReadGuard {
     private final RefusedMaster lost = new RefusedMaster(probes);
     private final LastRead footing; // null if it may go back in time
     // Of the question under way:
-    private boolean asks;
-    private boolean checksRole;
+    private ReadChecks checks = ReadChecks.NONE;
     private long askedNanos;
     private Proofs.Reign reign;
     private Proofs.Standing proof;
@@ -357,33 +366,44 @@ public final class ReadGuard {
      *     of the read
      */
     public <T> T run(Lane lane, Exchange<T> exchange) {
-      CommandArguments question = question(lane, exchange.connection());
-      CommandArguments last = lastQuestion(lane);
-      exchange.submit(question, question == null || slow ? 0 : beginWait(lane), last);
+      checks = checksFor(lane, exchange.connection());
+      exchange.submit(
+          command(checks.before()),
+          checks.limitsSilence() ? beginWait(lane) : 0,
+          command(checks.after()));
       T reply;
       try {
         // While an expensive read runs, the silence of its node means nothing.
         reply =
             expensive ? lane.pool().evidence().whileBusy(exchange::receive) : exchange.receive();
       } catch (RuntimeException e) {
-        // A command's hook can fail before the read and its checks are sent.
-        if (ReadErrors.mayDependOnData(e, singleScript)
-            && (question == null || exchange.replyBefore() != null)) {
-          check(lane, exchange, last != null);
+        if (ReadErrors.mayDependOnData(e, singleScript) && mayBeChecked(lane, exchange)) {
+          check(lane, exchange);
         }
         throw e;
       }
-      check(lane, exchange, last != null);
+      check(lane, exchange);
       return reply;
     }
 
-    private void check(Lane lane, Exchange<?> exchange, boolean askedAfter) {
-      if (checksRole) {
+    /** A command's hook can fail before the read and its checks are sent. */
+    private boolean mayBeChecked(Lane lane, Exchange<?> exchange) {
+      if (checks.before() != Check.NONE) {
+        return exchange.replyBefore() != null;
+      }
+      return checks.after() == Check.NONE ? !isMaster(lane) : exchange.replyAfter() != null;
+    }
+
+    private void check(Lane lane, Exchange<?> exchange) {
+      if (checks.before() == Check.ROLE) {
         boolean isMaster = HelloRole.allowsMaster(exchange.replyBefore());
         lane.pool().evidence().sawRole(isMaster, askedNanos);
         refuseUnless(isMaster, lane.pool().address());
       }
-      confirm(lane, askedAfter ? exchange.replyAfter() : exchange.replyBefore());
+      confirm(lane, checks.after() == Check.NONE ? exchange.replyBefore() : exchange.replyAfter());
+      if (!isMaster(lane) && need.since() && !isStrict()) {
+        queries.movedRead(askedNanos);
+      }
     }
 
     /**
@@ -411,7 +431,8 @@ public final class ReadGuard {
         return;
       }
       askedNanos = clock.nanos();
-      CommandArguments question = isMaster(lane) ? PING : question(lane, connection);
+      checks = isMaster(lane) ? ReadChecks.NONE : checksFor(lane, connection);
+      CommandArguments question = isMaster(lane) ? PING : command(checks.before());
       if (question == null) {
         return;
       }
@@ -431,45 +452,23 @@ public final class ReadGuard {
       }
     }
 
-    /**
-     * What is to be asked after the read, in the same packet, so that the answer tells how much it
-     * can have seen; {@code null} for nothing. Its answer counts instead of the first.
-     */
-    private CommandArguments lastQuestion(Lane lane) {
-      return (footing != null || asks && checksRole) && isMaster(lane)
-          ? ReplicationInfo.QUESTION
-          : null;
-    }
-
-    /**
-     * What is to be asked ahead of the read, in the same packet: how far the node is, or only
-     * whether it is there.
-     *
-     * @return {@code null} for nothing; else its answer is for {@link #confirm}
-     */
-    private CommandArguments question(Lane lane, NodeConnection connection) {
-      asks = false;
-      checksRole = false;
+    /** Chooses the checks of an attempt, and notes what {@link #confirm} needs for the answers. */
+    private ReadChecks checksFor(Lane lane, NodeConnection connection) {
       askedNanos = 0;
       if (need.isNothing() && footing == null) {
-        return isMaster(lane) && takesAny && !slow ? PING : null;
+        return isMaster(lane)
+            ? ReadChecks.atMaster(false, false, false, takesAny, slow)
+            : ReadChecks.NONE;
       }
       Proofs proofs = probes.proofs();
       reign = proofs.reign();
       askedNanos = clock.nanos();
       if (isMaster(lane)) {
-        asks = footing != null || need.since() && master.isDue();
-        checksRole =
-            !mayMiss()
-                && !lane.pool()
-                    .evidence()
-                    .wasMasterSince(
-                        (past instanceof CausalReads ? bounds : need).masterSince(askedNanos));
-        if (checksRole) {
-          return HelloRole.QUERY;
-        }
-        CommandArguments ping = isWaivable() && !slow ? PING : null;
-        return asks && footing == null ? ReplicationInfo.QUESTION : ping;
+        NodeEvidence evidence = lane.pool().evidence();
+        Need ofRole = past instanceof CausalReads ? bounds : need;
+        boolean role = !mayMiss() && !evidence.wasMasterSince(ofRole.masterSince(askedNanos));
+        boolean offset = footing == null && need.since() && claimsOffsetQuery(evidence);
+        return ReadChecks.atMaster(footing != null, offset, role, isWaivable(), slow);
       }
       NodeAddress node = lane.pool().address();
       proof = proof(proofs, node, askedNanos);
@@ -478,8 +477,15 @@ public final class ReadGuard {
           stays
               && (need.isNothing()
                   || speaksFor(proof, connection) && proofs.satisfies(proof, need, askedNanos));
-      asks = !known && !(bounds.isNothing() && refusals.concern(node));
-      return asks ? ReplicationInfo.QUESTION : null;
+      boolean asks = !known && !(bounds.isNothing() && refusals.concern(node));
+      return asks ? ReadChecks.REPLICA_OFFSET : ReadChecks.NONE;
+    }
+
+    /** The reply to the query also shows whether the node has been demoted. */
+    private boolean claimsOffsetQuery(NodeEvidence evidence) {
+      boolean required =
+          isStrict() || past instanceof CausalReads following && following.dependsOnRole(evidence);
+      return !refusals.isByMaster() && queries.claim(askedNanos, required);
     }
 
     /** Longest wait for a sign of life of the master; 0 for the usual time-out. */
@@ -511,6 +517,7 @@ public final class ReadGuard {
      */
     private void confirm(Lane lane, Object answer) {
       NodeAddress node = lane.pool().address();
+      boolean asks = checks.asksOffset();
       Optional<Progress> said = asks ? refusals.read(lane, answer) : Optional.empty();
       said.ifPresent(progress -> probes.told(reign, node, askedNanos, progress));
       if (isMaster(lane)) {
@@ -526,7 +533,11 @@ public final class ReadGuard {
         proof = said.map(progress -> proofs.proofOf(askedNanos, progress)).orElse(null);
         Proofs.Standing heir = said.map(progress -> proofs.heir(node, progress)).orElse(null);
         if (heir == null || !mayMiss() || !proofs.satisfies(heir, need, clock.nanos())) {
-          refuseUnless(proofs.satisfies(proof, need, clock.nanos()), node);
+          boolean caughtUp = proofs.satisfies(proof, need, clock.nanos());
+          if (!caughtUp && !isStrict()) {
+            queries.wastedAttempt(clock.nanos());
+          }
+          refuseUnless(caughtUp, node);
           refuseUnless(stays || said.isPresent() && footing.isIn(said.get(), proof), node);
         }
       } else if (need.maxLagNanos() >= 0) {
@@ -545,6 +556,14 @@ public final class ReadGuard {
         throw new TooStaleException(node);
       }
     }
+  }
+
+  private static CommandArguments command(Check check) {
+    return switch (check) {
+      case NONE -> null;
+      case ROLE -> HelloRole.QUERY;
+      case OFFSET -> ReplicationInfo.QUESTION;
+    };
   }
 
   private static boolean isMaster(Lane lane) {

@@ -357,6 +357,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
    * invalidation, for the reply to a command.
    */
   protected Object protocolRead(RedisInputStream in) {
+    questions.awaitFirstByte(in);
     return ReplyParser.readOrThrow(in, strayPushes);
   }
 
@@ -765,6 +766,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
       if (chain != consumers) {
         chain = consumers;
       }
+      questions().awaitFirstByte(in);
       return ReplyParser.readOrThrow(in, this);
     }
 

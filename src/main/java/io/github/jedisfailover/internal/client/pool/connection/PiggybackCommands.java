@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.RedisInputStream;
 
 /**
  * Sends the library's own commands in the packet of a borrower's command, and reads their replies,
@@ -21,6 +22,7 @@ public final class PiggybackCommands {
   private @Nullable Supplier<Marker> nextMarker;
   private @Nullable Marker unreadMarker;
   private int timeoutMillis;
+  private int firstByteMillis; // 0 unless the next reply must begin within this time.
   private @Nullable Object replyBefore;
   private @Nullable Object replyAfter;
 
@@ -31,8 +33,8 @@ public final class PiggybackCommands {
   /**
    * Runs the borrower's command between two optional commands, all in one packet.
    *
-   * @param millis the longest wait for the reply to {@code before}, or 0 for the socket timeout. It
-   *     does not apply to the borrower's command.
+   * @param millis the longest wait for the reply to {@code before}, or else for the first byte of
+   *     the borrower's reply; 0 for the socket timeout
    */
   public <T> T executeBetween(
       @Nullable CommandArguments before,
@@ -52,6 +54,7 @@ public final class PiggybackCommands {
       first = null;
       last = null;
       borrowerCommand = null;
+      firstByteMillis = 0;
     }
   }
 
@@ -97,9 +100,31 @@ public final class PiggybackCommands {
   void afterSending(CommandArguments command) {
     if (command == borrowerCommand) {
       borrowerCommand = null;
+      firstByteMillis = first == null ? timeoutMillis : 0;
       if (last != null) {
         connection.ask(last);
       }
+    }
+  }
+
+  /**
+   * Limits the wait for the first byte of the next reply. The socket timeout applies to the rest,
+   * so a large reply survives a lost packet.
+   *
+   * @param millis shortens the socket timeout, unless it is 0
+   */
+  public void limitFirstByte(int millis) {
+    firstByteMillis = millis;
+  }
+
+  /** Applies {@link #limitFirstByte} before a reply is parsed. */
+  void awaitFirstByte(RedisInputStream in) {
+    int millis = firstByteMillis;
+    if (millis > 0) {
+      firstByteMillis = 0;
+      int usual = shortenTimeout(millis);
+      in.peek((byte) 0); // Only its wait for input matters.
+      restoreTimeout(usual);
     }
   }
 
@@ -126,11 +151,22 @@ public final class PiggybackCommands {
    */
   public Object replyWithin(int millis) {
     connection.flush();
+    return read(shortenTimeout(millis));
+  }
+
+  /** Returns the previous timeout. */
+  private int shortenTimeout(int millis) {
     int usual = connection.getSoTimeout();
     if (millis > 0 && (usual == 0 || millis < usual)) {
       connection.setSoTimeout(millis);
     }
-    return read(usual);
+    return usual;
+  }
+
+  private void restoreTimeout(int usual) {
+    if (!connection.isBroken() && connection.getSoTimeout() != usual) {
+      connection.setSoTimeout(usual);
+    }
   }
 
   /**
@@ -151,9 +187,7 @@ public final class PiggybackCommands {
     } catch (JedisDataException e) {
       return e;
     } finally {
-      if (!connection.isBroken() && connection.getSoTimeout() != usualTimeout) {
-        connection.setSoTimeout(usualTimeout);
-      }
+      restoreTimeout(usualTimeout);
     }
   }
 }
