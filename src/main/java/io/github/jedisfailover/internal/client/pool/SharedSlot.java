@@ -157,7 +157,9 @@ final class SharedSlot {
         new SharedConnection(
             new SharedNodeSocket(connection, live),
             new InFlightLimits(
-                carriesWrites() ? multiplexing.writeLimit(pool) : 0, pool.mostLent()),
+                carriesWrites() ? multiplexing.writeLimit(pool) : 0,
+                pool.mostLent(),
+                pool.evidence().roundTripNanos()),
             use.waitsForReplicas(),
             clock,
             this::sent);

@@ -129,6 +129,12 @@ public final class NodeEvidence {
     }
   }
 
+  /** Returns the fastest round trip, or 0 until one is measured. */
+  public long roundTripNanos() {
+    long fastest = roundTrip.get();
+    return fastest == UNMEASURED ? 0 : fastest;
+  }
+
   /** Adds the fastest round trip to a timeout. Returns {@code otherwise} until one is measured. */
   public int plusRoundTrip(int millis, int otherwise) {
     long fastest = roundTrip.get();

@@ -60,7 +60,7 @@ final class CallQueue {
 
   CallQueue(InFlightLimits limits, MonotonicClock clock) {
     maxWrites = limits.writes();
-    costlyLimit = new CostlyLimit(limits.costly(), clock.nanos());
+    costlyLimit = new CostlyLimit(limits.costly(), limits.roundTripNanos(), clock.nanos());
     this.clock = clock;
   }
 

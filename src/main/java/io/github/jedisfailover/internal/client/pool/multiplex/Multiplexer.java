@@ -19,7 +19,7 @@ import redis.clients.jedis.util.RedisOutputStream;
 /**
  * Multiplexes calls on one connection, with the callers doing the I/O. A caller that finds no
  * writer sends all queued calls. A caller that finds no reader reads until its own reply has
- * arrived.
+ * arrived. Calls wait for each other only while there is {@link Saturation}.
  *
  * <p>No call is forgotten, because a thread checks again after it gives up a role. A writer checks
  * for further calls and for a reader. A reader checks for calls that were held back and for the
@@ -44,11 +44,6 @@ final class Multiplexer implements Transport {
   /** TCP sends this many bytes in one segment if nothing else is in flight. */
   private static final int SEGMENT_BYTES = 480;
 
-  /** At a longer round trip, a few callers leave the CPU idle, and gathering only delays them. */
-  private static final long DISTANT_NANOS = 500_000;
-
-  private static final int FEW_CALLS = 4;
-
   private static final int YIELDS_BEFORE_SLEEP = 15;
 
   /** The limit for consecutive batches that one caller writes, because it has its own deadline. */
@@ -62,6 +57,7 @@ final class Multiplexer implements Transport {
   private final ReplyReader reader;
   private final ReplyStream replies;
   private final YieldPolicy yields;
+  private final Saturation saturation;
   private final int socketMillis;
   private final AtomicBoolean writing = new AtomicBoolean();
   private final AtomicBoolean reading = new AtomicBoolean();
@@ -69,7 +65,6 @@ final class Multiplexer implements Transport {
   private final AtomicLong gatheringSince = new AtomicLong();
   private final ResumingCallers resuming = new ResumingCallers();
   private volatile @Nullable SharedCall timekeeper; // The held call whose caller has set a timer.
-  private volatile long quickestNanos; // The fastest round trip; 0 before the first.
   private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
   private @Nullable SharedCall readerCall; // Only the reader uses it.
   private volatile int lastBurstSize; // How many replies arrived together last.
@@ -88,19 +83,24 @@ final class Multiplexer implements Transport {
     reader = new ReplyReader(socket.input(), clock, resuming::wake, this::clogged);
     replies = reader.stream();
     yields = new YieldPolicy(clock);
+    saturation = new Saturation(clock.nanos());
     socketMillis = socket.connection().getSoTimeout();
   }
 
   @Override
   public void offered(SharedCall call) {
-    // Waiting for all resuming callers would let one that is preempted stall the connection.
-    if (call.mayBeHeld
-        && !yields.pay(call.queuedAt)
-        && (queue.oldestSent() != null || resuming.count() > queue.waiting())) {
+    if (!saturation.isPresent()) {
+      write();
+    } else if (call.mayBeHeld && !yields.pay(call.queuedAt) && expectsMoreCalls()) {
       hold(call);
     } else if (gather(call.queuedAt)) {
       write();
     }
+  }
+
+  /** Waiting for all resuming callers would let one that is preempted stall the connection. */
+  private boolean expectsMoreCalls() {
+    return queue.oldestSent() != null || resuming.count() > queue.waiting();
   }
 
   /**
@@ -135,8 +135,7 @@ final class Multiplexer implements Transport {
       return now - since > GATHER_NANOS && gatheringSince.compareAndSet(since, now | 1);
     }
     boolean alone = lastBurstSize <= 1 && queue.oldestSent() == null;
-    boolean boundByNetwork = lastBurstSize <= FEW_CALLS && quickestNanos > DISTANT_NANOS;
-    if (alone || boundByNetwork || !yields.pay(now)) {
+    if (alone || !yields.pay(now)) {
       return true;
     }
     if (!queue.hasNext() || !gatheringSince.compareAndSet(0, now | 1)) {
@@ -169,7 +168,7 @@ final class Multiplexer implements Transport {
 
   private void writeBatch() throws IOException {
     long now = clock.nanos();
-    queue.holdIfLate(now - quickestNanos);
+    queue.holdIfLate(now - saturation.overdueNanos());
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
     boolean alone = queue.oldestSent() == null;
     if (socket.connection().isBroken()
@@ -238,7 +237,7 @@ final class Multiplexer implements Transport {
         return;
       }
       long now = clock.nanos();
-      if (turn == YIELDS_BEFORE_SLEEP || !yields.pay(now)) {
+      if (turn == YIELDS_BEFORE_SLEEP || !saturation.isPresent() || !yields.pay(now)) {
         return;
       }
       yields.yieldAt(now, lastBurstSize);
@@ -333,6 +332,7 @@ final class Multiplexer implements Transport {
 
   @Override
   public void answered(SharedCall call) {
+    saturation.resumed(call.sentAt, clock.nanos());
     if (call.resuming) {
       resuming.resumed();
       if (queue.oldestSent() == null) { // Otherwise held calls follow the next replies.
@@ -353,8 +353,8 @@ final class Multiplexer implements Transport {
         call != null;
         call = replies.hasMore() && call != last ? queue.oldestSent() : null) {
       reader.read(call);
-      recordRoundTrip(replies.heardAt() - call.sentAt);
-      call.resuming = call.mayRead && !yields.pay(replies.heardAt());
+      saturation.replied(replies.heardAt() - call.sentAt);
+      call.resuming = call.mayRead && saturation.isPresent() && !yields.pay(replies.heardAt());
       queue.answered();
       if (call.resuming && call.state() == State.ANSWERED) {
         resuming.add(call);
@@ -363,12 +363,6 @@ final class Multiplexer implements Transport {
     }
     lastBurstSize = count;
     return count > 0;
-  }
-
-  private void recordRoundTrip(long nanos) {
-    if (quickestNanos == 0 || nanos < quickestNanos) {
-      quickestNanos = nanos;
-    }
   }
 
   /**

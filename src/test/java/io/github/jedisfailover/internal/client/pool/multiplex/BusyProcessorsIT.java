@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,14 +26,16 @@ import redis.clients.jedis.Protocol;
  * forgotten.
  */
 class BusyProcessorsIT {
+  private static final long SECOND = 1_000_000_000;
+
   private final RedisServers servers = RedisServers.open();
   private final DaemonThreads threads = new DaemonThreads("busy");
-  private final CallQueue queue = new CallQueue(new InFlightLimits(1, 1), MonotonicClock.SYSTEM);
+  private final CallQueue queue = new CallQueue(new InFlightLimits(1, 1, 0), MonotonicClock.SYSTEM);
+  private final AtomicLong nanos = new AtomicLong(SECOND);
   private Multiplexer transport;
 
   @BeforeEach
   void suspendYielding() throws IOException {
-    AtomicLong nanos = new AtomicLong(1);
     MonotonicClock clock =
         new MonotonicClock() {
           @Override
@@ -51,6 +54,15 @@ class BusyProcessorsIT {
     nanos.set(0); // Yielding is suspended until the time at which the transport was created.
   }
 
+  /** Reports a call that has waited as long as a hundred calls of a saturated connection. */
+  private void saturate() {
+    SharedCall call = new SharedCall(ping(), 32, false, 0);
+    call.sentAt = -100 * SECOND;
+    nanos.set(2 * SECOND);
+    transport.answered(call);
+    nanos.set(0);
+  }
+
   @AfterEach
   void close() {
     servers.close();
@@ -58,7 +70,25 @@ class BusyProcessorsIT {
   }
 
   @Test
+  void withoutSaturationACallDoesNotWaitForOthers() {
+    offer(endlessPop(), false);
+    SharedCall call = queue(ping(), false);
+    Thread caller = Thread.currentThread();
+    long waits = waitsOf(caller);
+
+    transport.offered(call);
+
+    assertThat(waitsOf(caller)).isEqualTo(waits);
+    assertThat(call.state()).isEqualTo(State.SENT);
+  }
+
+  private static long waitsOf(Thread thread) {
+    return ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId()).getWaitedCount();
+  }
+
+  @Test
   void anAnsweredCallerIsWokenBeforeTheReaderBlocks() {
+    saturate();
     CompletableFuture<SharedCall> created = new CompletableFuture<>();
     CompletableFuture<State> outcome = new CompletableFuture<>();
     threads.start(
@@ -80,6 +110,7 @@ class BusyProcessorsIT {
 
   @Test
   void aHeldReadIsSentAlthoughAnEarlierWriteStaysQueued() {
+    saturate();
     offer(endlessPop(), true);
     SharedCall write = offer(ping(), true);
 
@@ -91,6 +122,7 @@ class BusyProcessorsIT {
 
   @Test
   void oneTimerSendsAllHeldCalls() {
+    saturate();
     offer(endlessPop(), false);
     Queue<SharedCall> calls = new ConcurrentLinkedQueue<>();
 

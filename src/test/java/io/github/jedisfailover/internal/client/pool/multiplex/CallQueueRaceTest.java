@@ -25,7 +25,7 @@ class CallQueueRaceTest {
 
   /** A queue, two writes, and a server that answers each call with the call itself. */
   private static final class Race {
-    final CallQueue queue = new CallQueue(new InFlightLimits(2, 1), MonotonicClock.SYSTEM);
+    final CallQueue queue = new CallQueue(new InFlightLimits(2, 1, 0), MonotonicClock.SYSTEM);
     final SharedCall one = new SharedCall(ANY, 10, true, 0);
     final SharedCall two = new SharedCall(ANY, 10, true, 0);
     final List<SharedCall> wire = new ArrayList<>();

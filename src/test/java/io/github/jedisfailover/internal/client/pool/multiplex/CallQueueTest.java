@@ -18,7 +18,7 @@ import redis.clients.jedis.Protocol;
 class CallQueueTest {
   private static final CommandArguments ANY = new CommandArguments(Protocol.Command.PING);
 
-  private final CallQueue queue = new CallQueue(new InFlightLimits(2, 1), MonotonicClock.SYSTEM);
+  private final CallQueue queue = new CallQueue(new InFlightLimits(2, 1, 0), MonotonicClock.SYSTEM);
 
   private SharedCall offer(int bytes, boolean writes) {
     SharedCall call = new SharedCall(ANY, bytes, writes, 0);

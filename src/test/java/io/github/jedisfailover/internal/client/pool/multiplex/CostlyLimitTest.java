@@ -12,14 +12,15 @@ class CostlyLimitTest {
   private static final int CALLERS = 200;
   private static final long MILLI = 1_000_000;
 
-  private final CostlyLimit limit = new CostlyLimit(BASE, 0);
+  private long roundTrip = MILLI;
+  private CostlyLimit limit = new CostlyLimit(BASE, roundTrip, 0);
   private long now;
 
-  /** Runs the largest batch that is allowed, at a round trip of 1 ms, and returns its size. */
+  /** Runs the largest batch that is allowed, and returns its size. */
   private int batch(long nanosPerCall) {
     int size = Math.min(CALLERS, limit.at(now));
     long sentAt = now;
-    now += MILLI + size * nanosPerCall;
+    now += roundTrip + size * nanosPerCall;
     for (int i = 0; i < size; i++) {
       limit.answered(sentAt, now);
     }
@@ -32,8 +33,15 @@ class CostlyLimitTest {
     }
   }
 
-  @Test
-  void quickCallsOfAllCallersSoonShareABatch() {
+  private void atRoundTrip(long millis) {
+    roundTrip = millis * MILLI;
+    limit = new CostlyLimit(BASE, roundTrip, now);
+  }
+
+  @ParameterizedTest(name = "at a round trip of {0} ms")
+  @ValueSource(longs = {1, 4, 12, 30, 150})
+  void quickCallsOfAllCallersSoonShareABatch(long millis) {
+    atRoundTrip(millis);
     saturateWithQuickCalls();
     for (int i = 0; i < 100; i++) {
       assertThat(batch(5_000)).isEqualTo(CALLERS);
@@ -49,6 +57,26 @@ class CostlyLimitTest {
     }
   }
 
+  @ParameterizedTest(name = "{0} microseconds")
+  @ValueSource(longs = {50, 100, 300, 1_000, 15_000, 60_000})
+  void noBatchAboveTheBaseTakesLongAtADistantServer(long micros) {
+    atRoundTrip(12);
+    for (int i = 0; i < 1_000; i++) {
+      long start = now;
+      assertThat(batch(micros * 1_000) == BASE || now - start < 80 * MILLI).isTrue();
+    }
+  }
+
+  @Test
+  void aQuickReplyCorrectsASlowHandshake() {
+    limit = new CostlyLimit(BASE, 2_000 * MILLI, now);
+    batch(5_000);
+
+    batch(15 * MILLI);
+
+    assertThat(limit.at(now)).isEqualTo(BASE);
+  }
+
   @Test
   void aSlowBatchOrAPauseRestoresTheBase() {
     saturateWithQuickCalls();
@@ -57,6 +85,6 @@ class CostlyLimitTest {
 
     saturateWithQuickCalls();
     assertThat(limit.at(now)).isGreaterThan(BASE);
-    assertThat(limit.at(now + 11 * MILLI)).isEqualTo(BASE);
+    assertThat(limit.at(now + 13 * MILLI)).isEqualTo(BASE);
   }
 }

@@ -27,7 +27,7 @@ class OverdueWriteIT {
         DaemonThreads threads = new DaemonThreads("overdue")) {
       RedisNode node = servers.start();
       SharedSocket socket = SharedConnectionTimeoutsIT.connect(node, threads);
-      CallQueue queue = new CallQueue(new InFlightLimits(8, 1), clock);
+      CallQueue queue = new CallQueue(new InFlightLimits(8, 1, 0), clock);
       Thread self = Thread.currentThread();
       Transport transport =
           batched

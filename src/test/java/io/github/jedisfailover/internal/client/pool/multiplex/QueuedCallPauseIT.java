@@ -52,7 +52,8 @@ class QueuedCallPauseIT {
     node = servers.start();
     SharedSocket socket = SharedConnectionTimeoutsIT.connect(node, threads);
     shared =
-        new SharedConnection(socket, new InFlightLimits(1, 1), false, clock, (calls, nanos) -> {});
+        new SharedConnection(
+            socket, new InFlightLimits(1, 1, 0), false, clock, (calls, nanos) -> {});
     pop("ahead", call -> {});
     await().until(() -> shared.writingSince().isPresent());
     queued = pop("queued", call -> call.mayRead = false);

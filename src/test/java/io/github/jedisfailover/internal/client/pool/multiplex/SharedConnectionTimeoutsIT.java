@@ -34,7 +34,11 @@ class SharedConnectionTimeoutsIT {
       SharedSocket socket = connect(servers.start(), threads);
       SharedConnection shared =
           new SharedConnection(
-              socket, new InFlightLimits(8, 1), false, MonotonicClock.SYSTEM, (calls, nanos) -> {});
+              socket,
+              new InFlightLimits(8, 1, 0),
+              false,
+              MonotonicClock.SYSTEM,
+              (calls, nanos) -> {});
       assertThat(shared.run(increment())).isEqualTo(SharedCall.State.ANSWERED);
 
       socket.connection().setSoTimeout(1);
@@ -72,7 +76,7 @@ class SharedConnectionTimeoutsIT {
       SharedSocket socket = connect(servers.start(), threads);
       shared.set(
           new SharedConnection(
-              socket, new InFlightLimits(8, 1), false, clock, (calls, nanos) -> {}));
+              socket, new InFlightLimits(8, 1, 0), false, clock, (calls, nanos) -> {}));
 
       assertThat(shared.get().run(call)).isEqualTo(SharedCall.State.ANSWERED);
       assertThat(call.reply()).isEqualTo(1L);

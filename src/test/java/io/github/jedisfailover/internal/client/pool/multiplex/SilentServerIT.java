@@ -133,7 +133,7 @@ class SilentServerIT {
             opened.complete(
                 new SharedConnection(
                     socket,
-                    new InFlightLimits(maxWrites, 1),
+                    new InFlightLimits(maxWrites, 1, 0),
                     false,
                     MonotonicClock.SYSTEM,
                     (calls, nanos) -> {}));
