@@ -160,7 +160,8 @@ final class RepeatedCall<T> {
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     if (!(carrier instanceof SharedAttempt<T> shared)) {
       Lender pooled = carrier instanceof PoolUntilShared<T> until ? until::borrow : lender;
-      return Attempt.run(lane, rest(), rounds, write, pooled, recovery.protection());
+      T reply = Attempt.run(lane, rest(), rounds, write, pooled, recovery.protection());
+      return SharedAttempt.noteIfLarge(context, lane, carrier, command, reply);
     }
     return shared
         .protectedBy(recovery.protection())

@@ -286,8 +286,9 @@ public final class RoutingExecutor implements CommandExecutor {
           carrier instanceof PoolUntilShared<T> until
               ? until::borrow
               : Lender.of(command.getArguments());
-      return Attempt.first(
-          context, lane, command, start, cost, mayLeave, proof, lender, protection);
+      T reply =
+          Attempt.first(context, lane, command, start, cost, mayLeave, proof, lender, protection);
+      return SharedAttempt.noteIfLarge(context, lane, carrier, command, reply);
     }
     boolean longRead = mayLeave && ReadTable.of(cost).mayOccupyNode();
     int patience = mayLeave && !longRead ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;

@@ -26,6 +26,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.Resp3PairReplies;
 import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
+import io.github.jedisfailover.internal.client.pool.history.ReplySizes;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
@@ -175,6 +176,27 @@ final class SharedAttempt<T> implements Exchange<T>, Carrier<T> {
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
     }
     return attempt;
+  }
+
+  /**
+   * Records a large reply that came through the pool because the shared connection was closed.
+   * Otherwise each large key would have to block that connection once.
+   *
+   * @param carrier what {@link #of} has returned for the command
+   * @return the reply
+   */
+  static <T> T noteIfLarge(
+      CallContext context,
+      Lane lane,
+      @Nullable Carrier<T> carrier,
+      CommandObject<T> command,
+      T reply) {
+    if (carrier instanceof PoolUntilShared
+        && ReplySizes.of(reply)
+            > SharedCommands.largeReplyBytes(context.config().sharedConnections())) {
+      lane.pool().sharing().largeKeys().add(command.getArguments(), context.clock().nanos());
+    }
+    return reply;
   }
 
   private static long socketNanos(FailoverConfig config) {

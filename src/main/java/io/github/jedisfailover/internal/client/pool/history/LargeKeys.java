@@ -1,46 +1,92 @@
 package io.github.jedisfailover.internal.client.pool.history;
 
+import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.SharedCommands;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Remembers for ten minutes which keys had a large command or reply, so that their calls use the
- * pool. Keys with the same slot share an entry. Thread-safe.
+ * Remembers for ten to twenty minutes which keys had a large command or reply, so that their calls
+ * use the pool. Too many entries send further calls to the pool, and never a large key back to the
+ * shared connection. Thread-safe.
+ *
+ * <p>A large reply for several keys may consist of small values. It therefore affects only calls of
+ * the same command with a similar number of keys, at least one of which it has named.
  */
 @NullMarked
 public final class LargeKeys {
-  private static final int SLOTS = 4_096;
-  private static final long LARGE_NANOS = 600_000_000_000L;
+  private static final long PERIOD_NANOS = 600_000_000_000L;
 
-  private volatile @Nullable AtomicLongArray largeUntil; // Null until a value is large.
+  /** The scope of an entry that affects every command for its key. */
+  private static final int ALL_COMMANDS = 0;
 
-  /** Records the keys of this command. */
-  public void add(CommandArguments command, long now) {
-    AtomicLongArray slots = largeUntil;
-    if (slots == null) {
-      slots = new AtomicLongArray(SLOTS);
-      largeUntil = slots; // A key that a race loses is recorded by its next call.
+  // Null unless a value was large recently.
+  private final AtomicReference<@Nullable Generation> newest = new AtomicReference<>();
+
+  /** Its filter takes entries for one period, and is consulted for two. */
+  private record Generation(long start, KeyFilter keys, @Nullable Generation previous) {
+    boolean hasExpired(long now) {
+      return now - start >= 2 * PERIOD_NANOS;
     }
-    for (int hash : SharedCommands.keyHashes(command)) {
-      slots.set(Math.floorMod(hash, SLOTS), now + LARGE_NANOS | 1);
+
+    boolean contains(long entry, long now) {
+      return !hasExpired(now)
+          && (keys.mayContain(entry) || previous != null && previous.contains(entry, now));
     }
   }
 
-  /** Returns whether a key of this command was recorded recently. */
+  /** Records the keys of this command. */
+  public void add(CommandArguments command, long now) {
+    KeyFilter keys = filterAt(now);
+    int[] hashes = SharedCommands.keyHashes(command);
+    int scope = scope(command, hashes.length);
+    for (int hash : hashes) {
+      keys.add(entry(scope, hash));
+    }
+  }
+
+  /** Returns whether a recent entry applies to this command. */
   public boolean concern(CommandArguments command, long now) {
-    AtomicLongArray slots = largeUntil;
-    if (slots == null) {
+    Generation recent = newest.get();
+    if (recent == null) {
       return false;
     }
-    for (int hash : SharedCommands.keyHashes(command)) {
-      long until = slots.get(Math.floorMod(hash, SLOTS));
-      if (until != 0 && until - now > 0) {
+    if (recent.hasExpired(now)) {
+      newest.compareAndSet(recent, null);
+      return false;
+    }
+    int[] hashes = SharedCommands.keyHashes(command);
+    int scope = scope(command, hashes.length);
+    for (int hash : hashes) {
+      if (recent.contains(entry(ALL_COMMANDS, hash), now)
+          || scope != ALL_COMMANDS && recent.contains(entry(scope, hash), now)) {
         return true;
       }
     }
     return false;
+  }
+
+  private KeyFilter filterAt(long now) {
+    while (true) {
+      Generation last = newest.get();
+      if (last != null && now - last.start() < PERIOD_NANOS) {
+        return last.keys();
+      }
+      Generation kept = last == null ? null : new Generation(last.start(), last.keys(), null);
+      newest.compareAndSet(last, new Generation(now, new KeyFilter(), kept));
+    }
+  }
+
+  /** Numbers of keys are similar if they lie between the same powers of two. */
+  private static int scope(CommandArguments command, int keys) {
+    return keys <= 1
+        ? ALL_COMMANDS
+        : KeyHashes.of(command.getCommand()) * Integer.SIZE + Integer.numberOfLeadingZeros(keys);
+  }
+
+  private static long entry(int scope, int keyHash) {
+    return ((long) scope << Integer.SIZE) | Integer.toUnsignedLong(keyHash);
   }
 }
