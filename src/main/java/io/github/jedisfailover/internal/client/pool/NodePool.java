@@ -21,6 +21,7 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedUse;
 import io.github.jedisfailover.internal.client.pool.queue.Alternative;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
+import io.github.jedisfailover.internal.client.pool.queue.HeldBackException;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.internal.client.pool.stall.StallWatch;
@@ -202,23 +203,23 @@ public final class NodePool {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection borrow() {
-    return checked(borrowWithin(pool.getMaxWaitDuration(), null, false));
+    return checked(borrowWithin(null, null, false));
   }
 
   /**
    * As {@link #borrow()}.
    *
-   * @param maxWait longest wait, if shorter than the pool's own
+   * @param maxWait longest wait; the pool's own applies if shorter, except during the warm-up
    * @param worth whether to go on waiting while all connections are in use, asked now and then;
    *     {@code null} for yes
    */
   public NodeConnection borrow(Duration maxWait, BooleanSupplier worth) {
-    return checked(borrowWithin(limited(maxWait), worth, false));
+    return checked(borrowWithin(maxWait, worth, false));
   }
 
   /** Works like {@link #borrow(Duration, BooleanSupplier)} for a blocking command. */
   public NodeConnection borrowForConsumer(Duration maxWait, BooleanSupplier worth) {
-    return checked(borrowWithin(limited(maxWait), worth, true));
+    return checked(borrowWithin(maxWait, worth, true));
   }
 
   /**
@@ -232,7 +233,7 @@ public final class NodePool {
     Duration wait = limited(maxWait);
     NodeConnection lent;
     try {
-      lent = lend(wait, shared, false);
+      lent = lend(wait, maxWait, shared, false);
     } catch (Exception e) {
       boolean exhausted = FairLoans.isExhausted(e);
       if (exhausted && wait.compareTo(maxWait) < 0) {
@@ -249,7 +250,7 @@ public final class NodePool {
 
   private Duration limited(Duration maxWait) {
     Duration own = pool.getMaxWaitDuration();
-    return own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own;
+    return maxWait != null && (own.isNegative() || maxWait.compareTo(own) < 0) ? maxWait : own;
   }
 
   /** Returns null if the pool stays full for this long, which does not count as a timeout. */
@@ -257,7 +258,7 @@ public final class NodePool {
     refuseIfRetired();
     NodeConnection lent;
     try {
-      lent = lend(maxWait, null, false);
+      lent = lend(maxWait, maxWait, null, false);
     } catch (Exception e) {
       if (FairLoans.isExhausted(e)) {
         return null;
@@ -352,18 +353,19 @@ public final class NodePool {
   }
 
   /**
-   * @param maxWait negative for ever
+   * @param timeLeft until the caller's deadline; {@code null} if it has none
    */
-  private NodeConnection borrowWithin(Duration maxWait, BooleanSupplier worth, boolean consumer) {
+  private NodeConnection borrowWithin(Duration timeLeft, BooleanSupplier worth, boolean consumer) {
     refuseIfRetired();
     try {
-      return lend(maxWait, worth, consumer);
+      return lend(limited(timeLeft), timeLeft, worth, consumer);
     } catch (Exception e) {
       throw explained(e);
     }
   }
 
-  private NodeConnection lend(Duration maxWait, BooleanSupplier worth, boolean consumer)
+  private NodeConnection lend(
+      Duration maxWait, Duration timeLeft, BooleanSupplier worth, boolean consumer)
       throws Exception {
     long begin = meter.begin();
     boolean entered = false;
@@ -371,7 +373,7 @@ public final class NodePool {
     // During the warm-up, consumers queue like all callers, so that they do not connect at once.
     boolean exempt = consumer && !loans.isHeld() && consumers.tryAdd();
     try {
-      Duration left = exempt ? maxWait : loans.enter(maxWait, worth);
+      Duration left = exempt ? maxWait : loans.enter(maxWait, timeLeft, worth);
       entered = true;
       lent = take(left);
       lent.onBlocking(exempt ? this::consumerConnected : addConsumer);
@@ -443,18 +445,8 @@ public final class NodePool {
     return size < 0 ? Integer.MAX_VALUE : Math.max(1, size);
   }
 
-  /** Nobody is let in from here on. Before the pool is known to anybody. */
-  void hold() {
-    loans.hold();
-  }
-
-  void letOneIn() {
-    loans.letIn(1);
-  }
-
-  /** Ends what {@link #hold} began. */
-  void letAllIn() {
-    loans.letIn(Integer.MAX_VALUE);
+  FairLoans<Connection> loans() {
+    return loans;
   }
 
   /** Connects; on this thread. */
@@ -522,7 +514,7 @@ public final class NodePool {
 
   /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
   public PubSubLink borrowForPubSub() {
-    NodeConnection connection = borrowWithin(pool.getMaxWaitDuration(), null, true);
+    NodeConnection connection = borrowWithin(null, null, true);
     requireAnswered(connection);
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
     return new PubSubLink(connection);
@@ -594,6 +586,9 @@ public final class NodePool {
     if (e instanceof InterruptedException) {
       Thread.currentThread().interrupt();
       return new JedisException("Interrupted while waiting for a connection to " + address, e);
+    }
+    if (e instanceof HeldBackException) {
+      return LeaseFailedException.warmingUp(address);
     }
     if (FairLoans.isExhausted(e)) {
       meter.timedOut();

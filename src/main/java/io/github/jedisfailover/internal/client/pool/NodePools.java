@@ -220,7 +220,7 @@ public final class NodePools implements AutoCloseable {
             sharing,
             replacement);
     if (warm > 0) {
-      WarmUp.start(made, warm, config.warmTimeout(), threads);
+      WarmUp.start(made, warm, config, threads);
     }
     return made;
   }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool;
 
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import java.time.Duration;
@@ -10,7 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Opens the first connections to a new master, a few at a time, and lets one caller in with each: a
  * node that was just promoted is not met by all callers of all clients at once. Whatever happens,
- * the rest is let in after a bounded time, and then connects for itself.
+ * the rest is let in after a bounded time, and then connects for itself. A connection that is being
+ * opened keeps its place, because it already counts towards the pool's size.
  */
 final class WarmUp {
   private static final Log log = Log.of(WarmUp.class);
@@ -18,12 +20,14 @@ final class WarmUp {
 
   private final NodePool pool;
   private final int connections;
+  private final int places;
   private final AtomicInteger begun = new AtomicInteger();
   private final CountDownLatch left;
 
-  private WarmUp(NodePool pool, int connections) {
+  private WarmUp(NodePool pool, int connections, int places) {
     this.pool = pool;
     this.connections = connections;
+    this.places = places;
     this.left = new CountDownLatch(connections);
   }
 
@@ -31,13 +35,11 @@ final class WarmUp {
    * Neither does I/O nor starts a thread itself.
    *
    * @param pool not yet known to callers
-   * @param connections 1 or more
-   * @param limit after which everybody is let in
+   * @param connections 1 or more, and at most the pool's size
    */
-  static void start(NodePool pool, int connections, Duration limit, DaemonThreads threads) {
-    WarmUp warmUp = new WarmUp(pool, connections);
-    pool.hold();
-    threads.soon(() -> warmUp.begin(limit, threads));
+  static void start(NodePool pool, int connections, FailoverConfig config, DaemonThreads threads) {
+    WarmUp warmUp = new WarmUp(pool, connections, pool.loans().hold(config.callTimeout()));
+    threads.soon(() -> warmUp.begin(config.warmTimeout(), threads));
   }
 
   private void begin(Duration limit, DaemonThreads threads) {
@@ -47,20 +49,21 @@ final class WarmUp {
         threads.start("warm-up-" + i, this::connect);
       }
     } catch (IllegalStateException | OutOfMemoryError e) {
-      pool.letAllIn(); // closed at this moment, or no thread to spare: they connect for themselves
+      end(); // closed at this moment, or no thread to spare: they connect for themselves
     }
   }
 
   private void connect() {
-    while (begun.incrementAndGet() <= connections && !pool.isRetired()) {
+    while (!pool.isRetired()
+        && begun.getAndUpdate(n -> n < connections ? n + 1 : n) < connections) {
       try {
         pool.addIdle();
-        pool.letOneIn();
-        left.countDown();
       } catch (Exception e) {
         log.debug("cannot warm up a connection to {}", pool, e);
         end(); // they find out for themselves, and tell the source
-        return;
+      } finally {
+        pool.loans().letIn(1);
+        left.countDown();
       }
     }
     if (pool.isRetired()) {
@@ -68,8 +71,9 @@ final class WarmUp {
     }
   }
 
+  /** Begins no further connection, and gives back the places that none has taken. */
   private void end() {
-    begun.set(connections);
+    pool.loans().letIn(places - begun.getAndSet(places));
     while (left.getCount() > 0) {
       left.countDown();
     }
@@ -81,7 +85,7 @@ final class WarmUp {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      pool.letAllIn();
+      end();
     }
   }
 }

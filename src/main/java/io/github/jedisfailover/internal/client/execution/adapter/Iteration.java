@@ -20,6 +20,7 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.time.Duration;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -97,7 +98,8 @@ final class Iteration extends Connection {
     Deadline deadline = context.deadline(context.clock().nanos());
     for (int attempt = 1; ; attempt++) {
       ConnectLimit.set(Deadline.sendBy(context.config(), deadline.start()), 0);
-      try (NodeConnection connection = home.lane().pool().borrow()) {
+      Duration left = Duration.ofNanos(Math.max(0, deadline.leftNanos()));
+      try (NodeConnection connection = home.lane().pool().borrow(left, null)) {
         connection.limit(
             Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos()));
         if (!home.lane().pool().processOf(connection).equals(home.process())) {

@@ -216,9 +216,7 @@ public final class Attempt {
       }
       return connection;
     } catch (LeaseFailedException e) {
-      if (e.reason() == LeaseFailedException.Reason.EXHAUSTED
-          && worth != null
-          && !worth.getAsBoolean()) {
+      if (e.leftQueue() && worth != null && !worth.getAsBoolean()) {
         throw new TooStaleException(lane.pool().address());
       }
       if (rounds.remaining().toMillis() <= 1 && FailureClassifier.isTimeout(e)) {

@@ -33,9 +33,7 @@ final class NodeChecks {
   /** Reports a call that has left the queue as a timeout of the node, and not as a full pool. */
   static LeaseFailedException explain(
       LeaseFailedException failure, NodePool pool, @Nullable WaitDecision queued) {
-    if (queued == null
-        || failure.reason() != LeaseFailedException.Reason.EXHAUSTED
-        || queued.getAsBoolean()) {
+    if (queued == null || !failure.leftQueue() || queued.getAsBoolean()) {
       return failure;
     }
     return new LeaseFailedException(

@@ -70,7 +70,8 @@ public final class FailureClassifier {
       return NodeFault.FULL;
     }
     if (failure instanceof LeaseFailedException lease
-        && lease.reason() == LeaseFailedException.Reason.LATE) {
+        && (lease.reason() == LeaseFailedException.Reason.LATE
+            || lease.reason() == LeaseFailedException.Reason.WARMING_UP)) {
       return NodeFault.OWN;
     }
     if (failure instanceof JedisDataException) {

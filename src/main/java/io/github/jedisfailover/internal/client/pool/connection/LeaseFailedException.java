@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** No connection could be had from a pool: the command was certainly not sent. */
@@ -14,6 +15,8 @@ public final class LeaseFailedException extends JedisConnectionException {
     LATE,
     /** All connections are in use and none came back in time. */
     EXHAUSTED,
+    /** The caller stopped waiting while the pool was opening its first connections. */
+    WARMING_UP,
     /** Connecting, TLS, authentication or the protocol handshake failed. */
     CONNECT
   }
@@ -26,7 +29,17 @@ public final class LeaseFailedException extends JedisConnectionException {
     this.reason = reason;
   }
 
+  public static LeaseFailedException warmingUp(NodeAddress node) {
+    return new LeaseFailedException(
+        Reason.WARMING_UP, "The first connections to " + node + " are still being opened", null);
+  }
+
   public Reason reason() {
     return reason;
+  }
+
+  /** Returns whether the caller has left the pool's queue without a connection. */
+  public boolean leftQueue() {
+    return reason == Reason.EXHAUSTED || reason == Reason.WARMING_UP;
   }
 }

@@ -23,6 +23,7 @@ public final class FairLoans<T> {
   private final Borrowing<T> borrowing;
   private final MonotonicClock clock;
   private final WaitingLine line;
+  private volatile Duration callTimeout = Duration.ZERO; // Only used during a hold.
 
   /**
    * Commons Pool's own {@code borrowObject}.
@@ -71,6 +72,25 @@ public final class FairLoans<T> {
   public Duration enter(Duration maxWait, BooleanSupplier worth) throws InterruptedException {
     line.resize(places.getAsInt());
     return line.enter(pool.getBlockWhenExhausted() ? maxWait : Duration.ZERO, worth);
+  }
+
+  /**
+   * Works like {@link #enter(Duration, BooleanSupplier)}, except during a {@link #hold}. The pool
+   * is not exhausted then, so its settings for exhaustion do not limit the wait.
+   *
+   * @param timeLeft until the caller's deadline; {@code null} for a whole call timeout
+   * @throws HeldBackException if the wait ends before the hold does
+   */
+  public Duration enter(Duration maxWait, Duration timeLeft, BooleanSupplier worth)
+      throws InterruptedException {
+    if (!line.isHeld()) {
+      return enter(maxWait, worth);
+    }
+    try {
+      return line.enter(timeLeft == null ? callTimeout : timeLeft, worth);
+    } catch (NoSuchElementException e) {
+      throw line.isHeld() ? new HeldBackException() : e;
+    }
   }
 
   /**
@@ -125,18 +145,20 @@ public final class FairLoans<T> {
     line.dissolve();
   }
 
-  /** Nobody is let in from here on. Before anybody has entered. */
-  public void hold() {
-    line.hold();
+  /**
+   * Nobody is let in from here on. Before anybody has entered.
+   *
+   * @param callTimeout the longest wait of a caller without a deadline
+   * @return the number of places, all of which {@link #letIn} must give back
+   */
+  public int hold(Duration callTimeout) {
+    this.callTimeout = callTimeout;
+    return line.hold();
   }
 
-  /**
-   * Gives places back that {@link #hold} took.
-   *
-   * @param most so many, or all if there are less
-   */
-  public void letIn(int most) {
-    line.release(most);
+  /** Gives places back that {@link #hold} took. */
+  public void letIn(int number) {
+    line.release(number);
   }
 
   /** Returns whether {@link #hold} still keeps places back. */

@@ -93,6 +93,9 @@ final class WaitingLine {
       return maxWait;
     }
     if (maxWait.isZero()) {
+      if (takeSpare()) {
+        return maxWait;
+      }
       throw noPlace(maxWait);
     }
     Long arrival = clock.nanos();
@@ -117,6 +120,15 @@ final class WaitingLine {
         "no connection became free within " + maxWait.toMillis() + " ms");
   }
 
+  /**
+   * Takes a place that none of the queued callers needs. They wake up one after the other, so when
+   * many places become free at once, a short wait can end before the caller's turn.
+   */
+  private boolean takeSpare() {
+    int free = places.availablePermits();
+    return free > 0 && free > length() && places.tryAcquire();
+  }
+
   private boolean mayOvertake() {
     Long first = arrivals.peek();
     return first == null
@@ -129,7 +141,7 @@ final class WaitingLine {
       places.acquire();
       return true;
     }
-    return places.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS);
+    return places.tryAcquire(time.toNanos(), TimeUnit.NANOSECONDS) || takeSpare();
   }
 
   /** Who is asked gives up his place for that, so the turns become longer. */
@@ -148,7 +160,7 @@ final class WaitingLine {
           worth instanceof Alternative && turn >= ALTERNATIVE_TURN_NANOS && length() < SHORT_QUEUE;
       turn = keepsPace ? turn : 2 * turn;
     }
-    return places.tryAcquire(left, TimeUnit.NANOSECONDS) && keepIf(worth);
+    return wait(Duration.ofNanos(left)) && keepIf(worth);
   }
 
   /** A place may be free only because its holder has timed out. The next caller would too. */
@@ -184,17 +196,18 @@ final class WaitingLine {
     places.release();
   }
 
-  /** Takes all places away, for {@link #release} to give them back. Before anybody has entered. */
-  void hold() {
-    held.set(places.drainPermits());
+  /**
+   * Takes all places away, for {@link #release} to give them back. Before anybody has entered.
+   *
+   * @return their number
+   */
+  int hold() {
+    return held.addAndGet(places.drainPermits());
   }
 
-  /**
-   * @param most so many of the places that are held, or all if there are less
-   */
-  void release(int most) {
-    int before = held.getAndUpdate(now -> now - Math.min(now, most));
-    places.release(Math.min(before, most));
+  void release(int number) {
+    places.release(number); // First, so that a caller who sees no hold finds the places.
+    held.addAndGet(-number);
   }
 
   boolean isHeld() {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +59,35 @@ class WaitingLineTest {
     assertThatThrownBy(() -> line.enter(FOR_EVER, worth::get))
         .isInstanceOf(NoSuchElementException.class);
     line.enter(Duration.ofSeconds(10));
+  }
+
+  /** The waiter's own check runs while it counts as having waited for long. */
+  @Test
+  void aCallerThatCannotWaitGetsAPlaceThatNoWaiterNeeds() throws Exception {
+    WaitingLine line = new WaitingLine(9, MonotonicClock.SYSTEM);
+    line.hold();
+    AtomicBoolean checking = new AtomicBoolean();
+    AtomicBoolean mayResume = new AtomicBoolean();
+    FutureTask<Duration> waiter =
+        new FutureTask<>(
+            () ->
+                line.enter(
+                    FOR_EVER,
+                    () -> {
+                      checking.set(true);
+                      await().untilTrue(mayResume);
+                      return true;
+                    }));
+    threads.start("waiter", waiter);
+    await().untilTrue(checking);
+
+    line.release(9);
+
+    for (int i = 0; i < 8; i++) {
+      line.enter(Duration.ZERO);
+    }
+    mayResume.set(true);
+    assertThat(waiter.get()).isEqualTo(FOR_EVER);
   }
 
   @Test
