@@ -12,10 +12,12 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.PoolMetrics;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -135,26 +137,28 @@ class WarmingPoolIT {
 
   @ParameterizedTest
   @CsvSource({"pool.maxWait, 10ms", "pool.blockWhenExhausted, false"})
-  void afterTheWarmUpAFullPoolFailsNewCallsWhileHeldCallsWait(String setting, String value)
-      throws Exception {
-    switchOver(Map.of(setting, value));
+  void afterTheWarmUpAFullPoolFailsNewAndHeldCalls(String setting, String value) throws Exception {
+    switchOver(Map.of(setting, value, "callTimeout", "10m"));
     Callable<AbstractTransaction> borrow = () -> redis.transaction(false);
     List<Future<AbstractTransaction>> holders =
         Stream.generate(() -> stage.callers.submit(borrow)).limit(POOL + 1).toList();
     stage.callers.stayBlocked(holders.toArray(Future<?>[]::new));
     mayConnect = true;
-    await().until(() -> holders.stream().filter(Future::isDone).count() == POOL);
+    await().until(() -> holders.stream().allMatch(Future::isDone));
     await().until(() -> !isWarmUpRunning());
 
     assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(PoolExhaustedException.class);
 
-    assertThat(timeouts).hasValue(1);
-    Future<AbstractTransaction> last =
-        holders.stream().filter(h -> !h.isDone()).findAny().orElseThrow();
-    for (Future<AbstractTransaction> holder : holders.stream().filter(Future::isDone).toList()) {
-      Waits.resultOf(holder).close();
+    assertThat(timeouts).hasValue(2);
+    List<Throwable> failures = new ArrayList<>();
+    for (Future<AbstractTransaction> holder : holders) {
+      try {
+        holder.get().close();
+      } catch (ExecutionException e) {
+        failures.add(e.getCause());
+      }
     }
-    Waits.resultOf(last).close();
+    assertThat(failures).singleElement().isInstanceOf(PoolExhaustedException.class);
   }
 
   private static boolean isWarmUpRunning() {

@@ -18,6 +18,9 @@ public final class FairLoans<T> {
   /** How long one that has a place can be forgotten inside of Commons Pool. */
   private static final Duration LONGEST_NAP = Duration.ofMillis(50);
 
+  /** The callers that a hold has kept back get at least this long to take their turns. */
+  private static final long BACKLOG_NANOS = 500_000_000;
+
   private final GenericObjectPool<T> pool;
   private final IntSupplier places;
   private final Borrowing<T> borrowing;
@@ -76,7 +79,8 @@ public final class FairLoans<T> {
 
   /**
    * Works like {@link #enter(Duration, BooleanSupplier)}, except during a {@link #hold}. The pool
-   * is not exhausted then, so its settings for exhaustion do not limit the wait.
+   * is not exhausted then, so its settings for exhaustion apply only when the hold has ended and
+   * its backlog has had time to drain.
    *
    * @param timeLeft until the caller's deadline; {@code null} for a whole call timeout
    * @throws HeldBackException if the wait ends before the hold does
@@ -86,10 +90,18 @@ public final class FairLoans<T> {
     if (!line.isHeld()) {
       return enter(maxWait, worth);
     }
-    try {
-      return line.enter(timeLeft == null ? callTimeout : timeLeft, worth);
-    } catch (NoSuchElementException e) {
-      throw line.isHeld() ? new HeldBackException() : e;
+    long deadline = clock.nanos() + (timeLeft == null ? callTimeout : timeLeft).toNanos();
+    Duration own = pool.getBlockWhenExhausted() ? maxWait : Duration.ZERO;
+    for (boolean held = true; ; held = line.isHeld()) {
+      Duration backlog = Duration.ofNanos(Math.min(BACKLOG_NANOS, deadline - clock.nanos()));
+      try {
+        return line.enter(own.isNegative() || own.compareTo(backlog) > 0 ? own : backlog, worth);
+      } catch (NoSuchElementException e) {
+        if (!held || deadline - clock.nanos() <= 0 || worth != null && !worth.getAsBoolean()) {
+          throw line.isHeld() ? new HeldBackException() : e;
+        }
+        own = Duration.ZERO; // It has expired.
+      }
     }
   }
 
