@@ -21,8 +21,11 @@ public record QueryBudget(long askedNanos, long repaidNanos) {
   /** The cost of a query, and therefore the longest interval between two. */
   private static final long QUERY_NANOS = 40_000_000;
 
-  /** {@code INFO} costs the server and the client several times as much as a small read. */
-  private static final long MOVED_READ_NANOS = QUERY_NANOS / 8;
+  /** A query travels with a read, and costs the master less than two reads of their own. */
+  private static final long MOVED_READ_NANOS = QUERY_NANOS / 2;
+
+  /** An attempt at a replica that is behind costs its caller a whole round trip. */
+  private static final long WASTED_ATTEMPT_NANOS = 8 * MOVED_READ_NANOS;
 
   /** A burst of writes does not slow down the queries. */
   private static final long DEBT_LIMIT_NANOS = 128 * QUERY_NANOS;
@@ -45,7 +48,7 @@ public record QueryBudget(long askedNanos, long repaidNanos) {
     if (now - askedNanos < (frequent ? SHORTEST_INTERVAL_NANOS : QUERY_NANOS)) {
       return this;
     }
-    return new QueryBudget(now, required ? repaidNanos : charged(now));
+    return new QueryBudget(now, required ? repaidNanos : charged(now, QUERY_NANOS));
   }
 
   /** Returns the budget after a replica has served a read that needed the master's offset. */
@@ -57,10 +60,10 @@ public record QueryBudget(long askedNanos, long repaidNanos) {
 
   /** Returns the budget after a read has tried a replica that was behind. */
   public QueryBudget afterWastedAttempt(long now) {
-    return new QueryBudget(askedNanos, charged(now));
+    return new QueryBudget(askedNanos, charged(now, WASTED_ATTEMPT_NANOS));
   }
 
-  private long charged(long now) {
-    return now + Math.min(Math.max(0, repaidNanos - now) + QUERY_NANOS, MOST_DEBT_NANOS);
+  private long charged(long now, long cost) {
+    return now + Math.min(Math.max(0, repaidNanos - now) + cost, MOST_DEBT_NANOS);
   }
 }

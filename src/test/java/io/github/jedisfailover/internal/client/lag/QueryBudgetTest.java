@@ -44,11 +44,10 @@ class QueryBudgetTest {
           """
           # moved reads and wasted attempts per query, required, fewest and most queries a second
           0,  0, false, 25,   26
-          1,  0, false, 25,   30
-          4,  0, false, 45,   55
-          8,  0, false, 4000, 4000
+          1,  0, false, 45,   55
+          2,  0, false, 4000, 4000
           8,  1, false, 25,   26
-          16, 1, false, 4000, 4000
+          10, 1, false, 4000, 4000
           0,  0, true,  4000, 4000
           """)
   void theBenefitSetsTheRate(int moved, int wasted, boolean required, int fewest, int most) {
