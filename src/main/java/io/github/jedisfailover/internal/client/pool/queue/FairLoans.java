@@ -82,7 +82,7 @@ public final class FairLoans<T> {
    * is not exhausted then, so its settings for exhaustion apply only when the hold has ended and
    * its backlog has had time to drain.
    *
-   * @param timeLeft until the caller's deadline; {@code null} for a whole call timeout
+   * @param timeLeft until the caller's deadline; {@code null} if it has none
    * @throws HeldBackException if the wait ends before the hold does
    */
   public Duration enter(Duration maxWait, Duration timeLeft, BooleanSupplier worth)
@@ -160,7 +160,7 @@ public final class FairLoans<T> {
   /**
    * Nobody is let in from here on. Before anybody has entered.
    *
-   * @param callTimeout the longest wait of a caller without a deadline
+   * @param callTimeout how long the hold may extend the wait of a caller without a deadline
    * @return the number of places, all of which {@link #letIn} must give back
    */
   public int hold(Duration callTimeout) {
