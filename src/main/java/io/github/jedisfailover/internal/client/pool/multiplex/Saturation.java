@@ -61,9 +61,11 @@ final class Saturation {
 
   /**
    * Returns after how long a reply is overdue. A saturated connection tolerates no jitter, because
-   * it would send many more calls to a failing server in that time.
+   * it would send many more calls to a failing server in that time. Neither does a connection
+   * without a reply so far, because it often begins with the calls of all threads at once.
    */
   long overdueNanos() {
-    return present ? fastestNanos : fastestNanos + JITTER_NANOS;
+    long fastest = fastestNanos;
+    return present || fastest == 0 ? fastest : fastest + JITTER_NANOS;
   }
 }

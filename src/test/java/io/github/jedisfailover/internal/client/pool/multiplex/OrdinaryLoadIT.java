@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.CommandArguments;
@@ -59,10 +60,24 @@ class OrdinaryLoadIT {
     "read, read, 50000, SENT"
   })
   void jitterIsNoLateness(String first, String second, long micros, State expected) {
+    SharedCall answered = offer("read");
+    nanos.incrementAndGet();
+    transport.help(answered);
     offer(first);
     nanos.addAndGet(micros * 1_000);
 
     assertThat(offer(second).state()).isEqualTo(expected);
+  }
+
+  /**
+   * At a start, all threads call at once. Too many timeouts would exceed the budget for retries.
+   */
+  @Test
+  void aNewConnectionAwaitsItsFirstReply() {
+    offer("collection");
+    nanos.addAndGet(100_000);
+
+    assertThat(offer("collection").state()).isEqualTo(State.QUEUED);
   }
 
   private SharedCall offer(String kind) {
