@@ -161,11 +161,11 @@ class MasterQueriesIT {
 
   /** Holds back the rest of a large reply for longer than a read waits for a silent master. */
   private void relayWithStalls(Socket client) throws IOException {
-    try (Socket server = new Socket(stage.master.address().host(), stage.master.port())) {
+    try (Socket server = new Socket(stage.master.address().host(), stage.master.port());
+        InputStream replies = server.getInputStream()) {
       server.setTcpNoDelay(true);
       client.setTcpNoDelay(true);
       stage.callers.submit(() -> client.getInputStream().transferTo(server.getOutputStream()));
-      InputStream replies = server.getInputStream();
       byte[] buffer = new byte[8_192];
       for (int count = replies.read(buffer); count > 0; count = replies.read(buffer)) {
         client.getOutputStream().write(buffer, 0, count);
