@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,7 +28,6 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
-import org.yaml.snakeyaml.Yaml;
 
 /**
  * Checks that each code block in the documentation is valid in the language that its fence names.
@@ -73,17 +73,13 @@ class BlocksTest {
     }
   }
 
+  @Test
+  void theVotersManifestHasValidSettings() throws IOException {
+    yaml(Manifest.at(Manifest.ofTheSample().resource("ConfigMap"), "data", "application.yml"));
+  }
+
   private static void yaml(String text) throws IOException {
-    for (Object document : new Yaml().loadAll(text)) {
-      Map<?, ?> map = (Map<?, ?>) document;
-      if (!map.containsKey("kind")) {
-        assertThat(accepted(BoundSettings.of(text, "yml"))).isNotEmpty();
-      } else if (map.get("kind").equals("ConfigMap")) { // KubernetesIT covers the other kinds.
-        for (Object file : ((Map<?, ?>) map.get("data")).values()) {
-          yaml((String) file);
-        }
-      }
-    }
+    assertThat(accepted(BoundSettings.of(text, "yml"))).isNotEmpty();
   }
 
   /** Validates each setting and their combination without starting a client. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the Kubernetes page without a cluster. The containers' commands run on hosts that have the
+ * Tests the voters' manifest without a cluster. The containers' commands run on hosts that have the
  * pods' names, volumes and probes. A host gets a new address at each start.
  */
 @Tag("deploy")
@@ -32,7 +32,7 @@ class KubernetesIT {
 
   private final RedisServers files = RedisServers.open();
   private final Map<String, String> names = new TreeMap<>();
-  private final Manifest manifest = Manifest.ofThePage();
+  private final Manifest manifest = Manifest.ofTheSample();
   private TinyNetwork network;
   private Path hostsFile;
   private Path jar;

@@ -2,19 +2,19 @@ package io.github.jedisfailover.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 
-/** The resources on the Kubernetes page, and the pod configuration that they define. */
+/** The resources of the voters' manifest, and the pod configuration that they define. */
 public record Manifest(List<Map<?, ?>> resources) {
-  static Manifest ofThePage() {
+  static Manifest ofTheSample() {
     List<Map<?, ?>> resources = new ArrayList<>();
-    PageCommands.blocks("yaml").stream()
-        .filter(text -> text.startsWith("apiVersion:"))
-        .forEach(text -> new Yaml().loadAll(text).forEach(r -> resources.add((Map<?, ?>) r)));
+    String text = PageCommands.read(Path.of("samples/kubernetes/voters.yaml"));
+    new Yaml().loadAll(text).forEach(r -> resources.add((Map<?, ?>) r));
     return new Manifest(resources);
   }
 

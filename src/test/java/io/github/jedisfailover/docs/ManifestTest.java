@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Checks the manifest for broken references, which Kubernetes would reject or silently ignore. */
 class ManifestTest {
-  private final Manifest manifest = Manifest.ofThePage();
+  private final Manifest manifest = Manifest.ofTheSample();
 
   @Test
   void selectorsServiceNameAndProbePortsMatch() {
