@@ -2,6 +2,9 @@ package io.github.jedisfailover.internal.monitor.core.message;
 
 /** What an operator is told. */
 public sealed interface OrderResult {
+  /** Begins the refusal of a command whose leader has resigned before it had a result. */
+  String LOST_LEAD = "ABORTED this client has lost the lead, because ";
+
   /** {@code +OK}. */
   record Done() implements OrderResult {}
 

@@ -162,7 +162,7 @@ final class OperatorOrders {
   /** Answers all commands at the end of the term. */
   void close(String resignation) {
     answers.forEach(context::tell);
-    String text = "ABORTED this client has lost the lead, because " + resignation;
+    String text = OrderResult.LOST_LEAD + resignation;
     tickets.forEach(
         ticket ->
             context.tell(new CoreAction.AnswerOperator(ticket, new OrderResult.Refused(text))));

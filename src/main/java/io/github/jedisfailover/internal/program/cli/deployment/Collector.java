@@ -89,7 +89,7 @@ public final class Collector implements AutoCloseable {
   }
 
   /** Also asks these nodes, because a new master lists a replica only after it has connected. */
-  Facts look(List<NodeAddress> known) {
+  public Facts look(List<NodeAddress> known) {
     return collect(false, Duration.ZERO, known);
   }
 

@@ -7,6 +7,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -68,6 +69,25 @@ final class SettleChecks {
                 + " is unreachable from this host but may be running, because "
                 + linked.get()
                 + " is still connected to it");
+  }
+
+  /**
+   * Whether a command that has lost the lead may take it again. Meanwhile, another master may have
+   * accepted writes that were not saved, or have overwritten the chosen node.
+   *
+   * @param chosen the node as it was when the operator chose it
+   */
+  static boolean mayRepeat(NodeFacts chosen, Facts now) {
+    Predicate<NodeFacts> isChosen = node -> node.info().runId().equals(chosen.info().runId());
+    List<NodeFacts> nodes = withoutForeign(now).answering();
+    return now.answering().stream().anyMatch(isChosen)
+        && nodes.stream()
+            .filter(isChosen.negate().and(NodeFacts::master))
+            .allMatch(other -> isEmpty(other) && isEmpty(chosen));
+  }
+
+  private static boolean isEmpty(NodeFacts node) {
+    return !node.info().loading() && node.info().keys().orElse(1) == 0;
   }
 
   /** The risks that the operator accepts by forcing a master. */

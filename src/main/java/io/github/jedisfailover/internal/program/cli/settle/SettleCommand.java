@@ -238,21 +238,28 @@ public final class SettleCommand implements Callable<Integer> {
       List<String> risks,
       Collector collector) {
     long start = clock.millis();
+    ChosenNode chosen = new ChosenNode(collector, known(before), chosen(before, next));
     Runnable report =
-        () ->
-            new SettleResult(
-                    target.group(),
-                    before.named(),
-                    next,
-                    clock.millis() - start,
-                    saved,
-                    risks,
-                    before.nodes().stream()
-                        .filter(n -> !n.answered())
-                        .map(NodeFacts::address)
-                        .toList(),
-                    ReplicaCatchUp.missing(collector, known(before), next))
-                .print(cli.terminal(), json);
+        () -> {
+          chosen.awaitMasterRole();
+          long tookMillis = clock.millis() - start;
+          List<NodeAddress> notFollowing = ReplicaCatchUp.missing(collector, known(before), next);
+          if (!notFollowing.isEmpty()) {
+            chosen.awaitMasterRole(); // They may follow a node that has replaced it meanwhile.
+          }
+          List<NodeAddress> unreachable =
+              before.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList();
+          new SettleResult(
+                  target.group(),
+                  before.named(),
+                  next,
+                  tookMillis,
+                  saved,
+                  risks,
+                  unreachable,
+                  notFollowing)
+              .print(cli.terminal(), json);
+        };
     if (target.monitors().isEmpty()) {
       ElectionFacts election = before.election().orElseThrow();
       try (TemporaryLeader leader =
@@ -263,7 +270,7 @@ public final class SettleCommand implements Callable<Integer> {
         ExitDelay.during(
             cli.terminal(),
             "change of the master",
-            () -> leader.order(order, error -> SettleRequest.awaitsRetry(error, start)));
+            () -> leader.order(order, chosen::repeatsAfter));
         report.run();
       }
     } else {

@@ -81,9 +81,7 @@ class InitIT {
         first.admin(
             advice.replaceFirst("(?s).*" + wrapper + " settle \\S+([^\\n]*).*", "settle$1"));
       }
-      // If settle stalls on a busy machine, the monitor takes over and completes the election.
-      assertThat(first.admin(settle + " && echo status=0 || true").replaceAll("\\s+", " "))
-          .containsAnyOf("status=0", "has lost the lead");
+      first.admin(settle);
       awaitReplicas();
       first.redis("--rdb backup.rdb");
       assertThat(shell.run("stat -c %a backup.rdb")).isEqualTo("600");
