@@ -29,15 +29,19 @@ public final class ElectionChannels {
 
   public static final int MAX_COPIES = 10;
 
+  /** Every channel that a monitor uses on the nodes. */
+  public static final List<String> ALL =
+      Stream.concat(
+              Stream.of(HelloCodec.CHANNEL, HEARTBEAT),
+              IntStream.rangeClosed(1, MAX_COPIES).mapToObj(ElectionChannels::copies))
+          .toList();
+
   /**
    * Counts the Sentinels and voters, the participants, and those that ask for each number of
    * copies.
    */
   public static final List<String> COUNT_SUBSCRIBERS =
-      Stream.concat(
-              Stream.of("PUBSUB", "NUMSUB", HelloCodec.CHANNEL, HEARTBEAT),
-              IntStream.rangeClosed(1, MAX_COPIES).mapToObj(ElectionChannels::copies))
-          .toList();
+      Stream.concat(Stream.of("PUBSUB", "NUMSUB"), ALL.stream()).toList();
 
   private ElectionChannels() {}
 

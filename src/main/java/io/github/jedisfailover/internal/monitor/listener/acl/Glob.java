@@ -61,12 +61,13 @@ public final class Glob {
     at += negated ? 1 : 0;
     boolean found = false;
     while (at < pattern.length() && pattern.charAt(at) != ']') {
-      if (pattern.charAt(at) == '\\' && at + 1 < pattern.length()) {
+      boolean escaped = pattern.charAt(at) == '\\' && at + 1 < pattern.length();
+      if (escaped) {
         at++;
       }
       char from = pattern.charAt(at);
       char to = from;
-      if (at + 2 < pattern.length() && pattern.charAt(at + 1) == '-') {
+      if (!escaped && at + 2 < pattern.length() && pattern.charAt(at + 1) == '-') {
         to = pattern.charAt(at + 2);
         at += 2;
       }

@@ -51,6 +51,13 @@ final class GroupFiles {
         of(
             plan,
             user -> users.password("replication".equals(user) ? user + "-" + plan.name() : user));
+    for (String rule : plan.channels().rules()) {
+      if (users.words("app").noneMatch(rule::equals)) {
+        throw new IllegalArgumentException(
+            "--channels cannot change the file of --users. Add %s to the user app on every host, or omit the channel."
+                .formatted(rule));
+      }
+    }
     plan.nodes().forEach(node -> files.put(plan.directory(node) + "/users.acl", users.text()));
     return files;
   }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The validated options of a group. None has a character with a meaning in a script, a unit or a
- * configuration file, except the brackets of an IPv6 address, which the templates quote.
+ * configuration file, except the brackets of an IPv6 address, which the templates quote, and the
+ * channels, which appear only in the ACL file.
  *
  * @param server {@code redis} or {@code valkey}
  */
@@ -24,7 +25,8 @@ record GroupPlan(
     String server,
     String maxmemory,
     BindAddresses bind,
-    boolean tls) {
+    boolean tls,
+    AppChannels channels) {
   static final String APPLICATION = "application";
 
   private static final String ETC = "/etc/jedis-failover/";
@@ -99,6 +101,8 @@ record GroupPlan(
     values.put("hosts", nodes.stream().map(NodeAddress::host).collect(Collectors.joining(" ")));
     values.put("server", server);
     values.put("maxmemory", maxmemory);
+    values.put(
+        "channels", channels.rules().stream().map(" "::concat).collect(Collectors.joining()));
     values.put("backlog", backlog());
     values.put(APPLICATION, ETC + name + "-application");
     values.put("node", node.toString());

@@ -92,6 +92,13 @@ public final class InitCommand implements Callable<Integer> {
   private @Nullable String httpBind;
 
   @Option(
+      names = "--channels",
+      paramLabel = "PATTERN,...",
+      description =
+          "The application's Pub/Sub channels besides app:*. List each PSUBSCRIBE pattern exactly.")
+  private @Nullable List<String> channels;
+
+  @Option(
       names = "--users",
       paramLabel = "FILE",
       description = "Reuse the group's users.acl and its passwords, to add or replace a host.")
@@ -134,7 +141,10 @@ public final class InitCommand implements Callable<Integer> {
             members,
             bind == null ? List.of() : addresses("--bind", bind),
             addresses("--http-bind", Objects.requireNonNullElse(httpBind, "127.0.0.1"))),
-        tls != null);
+        tls != null,
+        channels == null
+            ? AppChannels.NONE
+            : new AppChannels(channels.stream().flatMap(InitCommand::items).distinct().toList()));
   }
 
   /** An unset shell variable must not open all interfaces. */
@@ -189,7 +199,8 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private String writeForExisting(String server) {
-    if (Stream.of(name, nodes, tls, maxmemory, bind, httpBind, users).anyMatch(Objects::nonNull)) {
+    if (Stream.of(name, nodes, tls, maxmemory, bind, httpBind, channels, users)
+        .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
           "--existing keeps the servers' settings, so it accepts only --server and --output.");
     }

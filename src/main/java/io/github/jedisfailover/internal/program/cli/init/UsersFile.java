@@ -28,13 +28,18 @@ final class UsersFile {
     return text;
   }
 
+  /** The words of the user's line. */
+  Stream<String> words(String user) {
+    return text.lines()
+        .map(line -> line.strip().split("\\s+"))
+        .filter(words -> words.length > 2 && "user".equals(words[0]) && user.equals(words[1]))
+        .flatMap(Stream::of);
+  }
+
   /** Returns the user's last password. */
   String password(String user) {
     String password =
-        text.lines()
-            .map(line -> line.strip().split("\\s+"))
-            .filter(words -> words.length > 2 && "user".equals(words[0]) && user.equals(words[1]))
-            .flatMap(Stream::of)
+        words(user)
             .filter(word -> word.startsWith(">"))
             .reduce((first, last) -> last)
             .orElseThrow(

@@ -16,6 +16,8 @@ class GlobTest {
     "[^+]sdown,+sdown,false",
     "\\*,*,true",
     "\\*,x,false",
+    "[\\a-c],b,false",
+    "[\\a-c],-,true",
     "a*b*c,aXbYc,true",
     "a*b*c,aXbY,false"
   })

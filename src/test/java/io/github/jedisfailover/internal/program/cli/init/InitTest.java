@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output of {@code init}, and the input that it rejects. */
 class InitTest {
@@ -51,7 +52,7 @@ class InitTest {
     List<NodeAddress> nodes =
         Stream.of("redis-0", "redis-1", "redis-2").map(Addresses::node).toList();
     BindAddresses bind = new BindAddresses(nodes, List.of(), List.of("127.0.0.1"));
-    GroupPlan plan = new GroupPlan("shop", nodes, "redis", "512mb", bind, true);
+    GroupPlan plan = new GroupPlan("shop", nodes, "redis", "512mb", bind, true, AppChannels.NONE);
     Map<Path, String> expected = new TreeMap<>();
     GroupFiles.of(plan, user -> user + "-secret").entrySet().stream()
         .filter(file -> file.getKey().matches("(redis-0|application)/.*"))
@@ -155,6 +156,15 @@ class InitTest {
           --name=a -n=a,b,c --tls=missing     | must be a directory
           --name=a -n=a,b,c --users=missing   | no such file
           --name=a -n=a,b,c --users=pom.xml   | has no user app
+          --name=a -n=a,b,c --channels=*             | the monitors' channel
+          --name=a -n=a,b,c --channels=a,*:hello     | channel __sentinel__:hello
+          --name=a -n=a,b,c --channels=*:lead?r      | channel __jedis_failover__:leader
+          --name=a -n=a,b,c --channels=*:1[0-9]      | channel __jedis_failover__:copies:10
+          --name=a -n=a,b,c --channels=\\__*          | the monitors' channel
+          --name=a -n=a,b,c --channels=[^\\Z-a]*      | the monitors' channel
+          --name=a -n=a,b,c --channels=&sales        | without a leading &
+          --name=shop -n=a,b,c --channels=sales --users=samples/production/users.acl | Add &sales
+          --existing --channels=sales         | accepts only
           --name=a --existing                 | accepts only
           """)
   void invalidInputIsRejected(String options, String message) {
@@ -162,6 +172,29 @@ class InitTest {
         .containsIgnoringWhitespaces(message)
         .doesNotContain("secret");
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a +config", "a\nuser b", "a\rb", "a\tb", "a\0b", "[a-\u00e9]*"})
+  void aChannelCannotBecomeAnotherRule(String pattern) {
+    assertThat(init("out", NAME, NODES, "--channels=" + pattern).ends(2).err())
+        .containsIgnoringWhitespaces("ASCII patterns without spaces");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void theStepsNameTheChannelsAndANewHostKeepsThem() throws IOException {
+    String channels = "--channels=sales,news:*,sales";
+    assertThat(init("out", NAME, NODES, channels).ends(0).out())
+        .contains("&app:* &sales &news:*\n", "--channels", "configure-action: none");
+    init(
+            "added",
+            NAME,
+            NODES + ",new",
+            channels,
+            "--users=" + directory.resolve("out/redis-0/users.acl"))
+        .ends(0);
+    assertThat(read("added/new/users.acl")).contains(" &app:* &sales &news:* ");
   }
 
   @Test
