@@ -1,6 +1,6 @@
 package io.github.jedisfailover.bench;
 
-import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,15 +21,17 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /**
- * Measures plain Jedis and this client against one server and prints the ratios. All clients live
- * in the same JVM and take turns every 200 ms: what the machine does to one it does to the others,
- * and only neighbours in time are compared. Options: {@code --forks N} (JVMs, default 3), {@code
- * --rounds N} (of six turns each, default 20), {@code --only NAME} (one of get, set, pipeline,
- * pipelines, callers, cache, frozen). Then {@link PipelineCost}, {@link ManyCallers}, {@link
- * CacheCost} and {@link FrozenMaster} run, with their own options.
+ * Measures plain Jedis and this client against a master with two replicas and prints the ratios.
+ * All clients live in the same JVM and take turns every 200 ms: what the machine does to one it
+ * does to the others, and only neighbours in time are compared. Options: {@code --forks N} (JVMs,
+ * default 3), {@code --rounds N} (of six turns each, default 20), {@code --only NAMES} (some of
+ * get, set, pipeline, pipelines, callers, cache, frozen). Then {@link PipelineCost}, {@link
+ * ManyCallers}, {@link CacheCost} and {@link FrozenMaster} run, with their own options.
  */
 public final class Benchmarks {
   private static final List<String> COMMANDS = List.of("get", "set", "pipeline");
+  private static final List<String> ALL =
+      List.of("get", "set", "pipeline", "pipelines", "callers", "cache", "frozen");
   private static final List<Integer> THREADS = List.of(1, 8);
   private static final int TURN_MILLIS = 200;
   private static final int WARM_UP_TURNS = 4 * Turns.ROUND;
@@ -55,20 +57,24 @@ public final class Benchmarks {
   public static void main(String[] args) throws RunnerException, InterruptedException, IOException {
     int forks = Integer.parseInt(option(args, "--forks").orElse("3"));
     int rounds = Integer.parseInt(option(args, "--rounds").orElse("20"));
-    Optional<String> only = option(args, "--only");
-    if (only.filter(List.of("pipelines", "callers", "cache", "frozen")::contains).isEmpty()) {
-      new Benchmarks(forks, rounds, only.map(List::of).orElse(COMMANDS)).run();
+    List<String> only = option(args, "--only").map(names -> List.of(names.split(","))).orElse(ALL);
+    if (!ALL.containsAll(only)) {
+      throw new IllegalArgumentException("--only takes some of " + ALL + ", but found " + only);
     }
-    if (only.orElse("pipelines").equals("pipelines")) {
+    List<String> commands = only.stream().filter(COMMANDS::contains).toList();
+    if (!commands.isEmpty()) {
+      new Benchmarks(forks, rounds, commands).run();
+    }
+    if (only.contains("pipelines")) {
       fork(PipelineCost.class, args);
     }
-    if (only.orElse("callers").equals("callers")) {
+    if (only.contains("callers")) {
       ManyCallers.main(args);
     }
-    if (only.orElse("cache").equals("cache")) {
+    if (only.contains("cache")) {
       CacheLauncher.run(args);
     }
-    if (only.orElse("frozen").equals("frozen")) {
+    if (only.contains("frozen")) {
       fork(FrozenMaster.class, args);
     }
   }
@@ -105,7 +111,7 @@ public final class Benchmarks {
 
   private void run() throws RunnerException {
     try (RedisServers servers = RedisServers.open()) {
-      RedisNode server = servers.start();
+      String nodes = Variant.nodes(servers.group(ReadmeSettings.REPLICAS));
       System.out.printf(
           "redis-server %s, Java %s, %d processors, %d JVMs, %d rounds of %d turns of %d ms each%n%n",
           servers.binary().version(),
@@ -124,16 +130,23 @@ public final class Benchmarks {
           "raw bytes",
           "ours",
           "pair");
+      StringBuilder table = new StringBuilder("\n| Workload |");
+      commands.forEach(command -> table.append(" `" + command.toUpperCase(Locale.ROOT) + "` |"));
+      table.append("\n|---|").append("--:|".repeat(commands.size()));
       for (int threads : THREADS) {
+        table.append(threads == 1 ? "\n| 1 thread |" : "\n| " + threads + " threads |");
         for (String command : commands) {
           Case what = new Case(command, threads);
-          print(what, measure(what, server.port()));
+          List<Turns> turns = measure(what, nodes);
+          print(what, turns);
+          table.append(Turns.cell(turns));
         }
       }
+      System.out.println(table);
     }
   }
 
-  private List<Turns> measure(Case what, int port) throws RunnerException {
+  private List<Turns> measure(Case what, String nodes) throws RunnerException {
     Options options =
         new OptionsBuilder()
             .include(Commands.class.getName() + "\\." + what.command() + "$")
@@ -144,7 +157,7 @@ public final class Benchmarks {
             .measurementIterations(rounds * Turns.ROUND)
             .measurementTime(TimeValue.milliseconds(TURN_MILLIS))
             .addProfiler(GCProfiler.class)
-            .jvmArgsAppend("-Xms512m", "-Xmx512m", "-D" + Variant.PORT + "=" + port)
+            .jvmArgsAppend("-Xms512m", "-Xmx512m", "-D" + Variant.NODES + "=" + nodes)
             .verbosity(VerboseMode.SILENT)
             .shouldFailOnError(true)
             .build();

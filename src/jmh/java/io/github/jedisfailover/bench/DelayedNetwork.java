@@ -6,6 +6,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -72,13 +73,7 @@ final class DelayedNetwork {
 
   /** Starts a master and its replicas, and returns their remote addresses, the master's first. */
   static List<NodeAddress> startGroup(RedisServers servers, int replicas) {
-    List<NodeAddress> nodes =
-        IntStream.rangeClosed(0, replicas)
-            .mapToObj(i -> new NodeAddress(REMOTE, FIRST_PORT + i))
-            .toList();
-    start(servers, nodes.get(0));
-    nodes.stream().skip(1).forEach(node -> replicate(start(servers, node), nodes.get(0)));
-    return nodes;
+    return startNodes(servers, replicas).stream().map(DelayedNetwork::remote).toList();
   }
 
   /** Also writes data to the master, and waits until the replicas have it. */
@@ -89,6 +84,35 @@ final class DelayedNetwork {
       master.waitReplicas(replicas, 0);
     }
     return nodes;
+  }
+
+  /** Starts a master and its replicas, and returns them, the master first. */
+  static List<RedisNode> startNodes(RedisServers servers, int replicas) {
+    List<RedisNode> nodes =
+        IntStream.rangeClosed(0, replicas)
+            .mapToObj(i -> start(servers, new NodeAddress(REMOTE, FIRST_PORT + i)))
+            .toList();
+    nodes.stream().skip(1).forEach(node -> replicate(node, remote(nodes.get(0))));
+    return nodes;
+  }
+
+  static NodeAddress remote(RedisNode node) {
+    return new NodeAddress(REMOTE, node.port());
+  }
+
+  /** Begins or ends the loss of all packets from a node's port, as if its host had failed. */
+  static void dropPacketsFrom(RedisNode node, boolean drops) {
+    String rule =
+        "iptables -w %s OUTPUT -p tcp --sport %d -j DROP"
+            .formatted(drops ? "-A" : "-D", node.port());
+    try {
+      if (new ProcessBuilder(rule.split(" ")).inheritIO().start().onExit().join().exitValue()
+          != 0) {
+        throw new IllegalStateException(rule + " failed");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("A lost host needs iptables", e);
+    }
   }
 
   /** Returns the address at which a node responds without the delay. */

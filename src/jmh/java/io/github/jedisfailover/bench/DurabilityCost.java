@@ -1,11 +1,10 @@
 package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,11 +12,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
  * Measures the throughput of {@code SET} with each {@link Durability}. The clients take turns in
- * one JVM, against a master with two replicas. The argument is the number of rounds (default 20).
+ * one JVM, with the {@link ReadmeSettings} and {@code copies: 1}. The argument is the number of
+ * rounds (default 20).
  */
 public final class DurabilityCost {
   private static final List<Integer> THREADS = List.of(1, 8, 64);
@@ -30,25 +29,20 @@ public final class DurabilityCost {
   public static void main(String... args) throws InterruptedException {
     int rounds = args.length == 0 || args[0].isEmpty() ? 20 : Integer.parseInt(args[0]);
     try (RedisServers servers = RedisServers.open()) {
-      RedisGroup group = servers.group(2);
-      try (LocalMonitors monitors =
-          LocalMonitors.builder(servers)
-              .settings((config, voter) -> config.copies(1))
-              .downAfter(Duration.ofSeconds(5))
-              .start()
-              .watch(LocalMonitors.NAME, group)
-              .awaitAgreement(group, group.master())) {
-        measure(group, monitors, rounds);
-      }
+      measure(servers.group(ReadmeSettings.REPLICAS), rounds);
     }
   }
 
-  private static void measure(RedisGroup group, LocalMonitors monitors, int rounds)
-      throws InterruptedException {
+  private static void measure(RedisGroup group, int rounds) throws InterruptedException {
     Map<Durability, RedisFailoverClient> clients = new EnumMap<>(Durability.class);
     for (Durability durability : Durability.values()) {
-      clients.put(durability, client(group, monitors, durability));
+      clients.put(
+          durability,
+          ReadmeSettings.client(group.addresses()).copies(1).durability(durability).build());
     }
+    clients.values().forEach(ReadmeSettings::awaitHealthy);
+    StringBuilder table =
+        new StringBuilder("\n| Threads | `async` | `fenced` | `replicated` |\n|---|--:|--:|--:|");
     System.out.printf(
         "%-8s %-11s %10s %8s  %s%n",
         "threads", "durability", "SET/s", "ms each", "of async [95 %]");
@@ -63,23 +57,16 @@ public final class DurabilityCost {
         }
       }
       speeds.forEach((durability, all) -> print(threads, durability, all, speeds));
+      table.append("\n| ").append(threads).append(" |");
+      speeds.values().forEach(all -> table.append(cell(threads, Turns.median(all))));
     }
+    System.out.println(table);
     clients.values().forEach(RedisFailoverClient::close);
   }
 
-  private static RedisFailoverClient client(
-      RedisGroup group, LocalMonitors monitors, Durability durability) {
-    ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(64);
-    pool.setMaxIdle(64);
-    return RedisFailoverClient.builder()
-        .masterName(LocalMonitors.NAME)
-        .clientName(durability.name())
-        .nodes(group.addresses())
-        .monitor(monitors.first())
-        .durability(durability)
-        .poolConfig(pool)
-        .build();
+  private static String cell(int threads, double speed) {
+    return String.format(
+        Locale.ROOT, " %,d; %.2f ms |", Math.round(speed / 100) * 100, threads * 1e3 / speed);
   }
 
   /** Returns the calls per second. */

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.bench;
 
+import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.testing.RedisServers;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
@@ -42,7 +45,7 @@ public final class PipelineCost {
       }
     }
     try (RedisServers servers = RedisServers.open()) {
-      System.setProperty(Variant.PORT, Integer.toString(servers.start().port()));
+      System.setProperty(Variant.NODES, Variant.nodes(servers.group(ReadmeSettings.REPLICAS)));
       variant.open();
       try {
         rows.forEach(row -> row.measure(WARM_UP_SECONDS));
@@ -55,7 +58,15 @@ public final class PipelineCost {
             "ours / raw [95 %]",
             "pair / raw [95 %]",
             "CPU ns/command: raw, ours, pair");
-        rows.forEach(row -> row.print(row.measure(seconds)));
+        Map<Integer, String> cells = new TreeMap<>();
+        for (PipelineCost row : rows) {
+          Measurement result = row.measure(seconds);
+          row.print(result);
+          cells.merge(row.size, Turns.cell(result.speed()), String::concat);
+        }
+        System.out.println();
+        cells.remove(1);
+        cells.forEach((size, text) -> System.out.printf("| Pipeline of %,d |%s%n", size, text));
       } finally {
         variant.close();
       }

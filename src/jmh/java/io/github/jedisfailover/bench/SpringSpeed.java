@@ -23,8 +23,8 @@ import redis.clients.jedis.Jedis;
  * <ul>
  *   <li>{@code --workloads cache,limiter,ranking,session,page,pipeline,transaction,observed}: the
  *       last one is {@code cache} with and without observations, at the last thread count only
- *   <li>{@code --variants lettuce,defaults,pool-200,preset}: see {@link SpringVariant}. Ratios are
- *       relative to the first. Pipelines, transactions and observations have other defaults.
+ *   <li>{@code --variants lettuce,defaults,preset}: see {@link SpringVariant}. Ratios are relative
+ *       to the first. Pipelines, transactions and observations have other defaults.
  *   <li>{@code --threads 4,32,200}
  *   <li>{@code --rounds N} (default 8), {@code --turn MILLIS} (default 400, or 1500 from 100
  *       threads)
@@ -100,7 +100,7 @@ public final class SpringSpeed {
         switch (workload) {
           case "pipeline", "transaction" -> "pool-200,preset";
           case OBSERVED -> "lettuce,lettuce+observed,preset,preset+observed";
-          default -> "lettuce,defaults,pool-200,preset";
+          default -> "lettuce,defaults,preset";
         });
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.bench;
 
+import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
@@ -72,7 +73,10 @@ final class SpringVariant implements AutoCloseable {
           case "defaults" -> DEFAULTS;
           case "pool-200" -> DEFAULTS + "+" + POOL_200;
           case "preset" -> "preset=standard";
-          case "readme" -> "preset=standard+retry-writes=true";
+          case "readme" ->
+              ReadmeSettings.PROPERTIES.entrySet().stream()
+                  .map(Object::toString)
+                  .collect(Collectors.joining("+"));
           default -> throw new IllegalArgumentException("Unknown variant " + name);
         };
     String hosts = nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));

@@ -66,11 +66,19 @@ final class Turns {
 
   /** The median and its 95 % interval by ranks: no assumption on how the values are spread. */
   static String withInterval(List<Double> values) {
+    return withInterval("%.3f [%.3f - %.3f]", values);
+  }
+
+  /** Returns this client's speed relative to plain Jedis, as a cell of the manual's table. */
+  static String cell(List<Turns> forks) {
+    return withInterval(" %.2f (%.2f to %.2f) |", ratios(forks, Client.OURS));
+  }
+
+  private static String withInterval(String format, List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     double spread = 0.98 * Math.sqrt(sorted.size());
     int low = (int) Math.max(0, Math.floor(sorted.size() / 2.0 - spread));
     int high = (int) Math.min(sorted.size() - 1, Math.ceil(sorted.size() / 2.0 + spread));
-    return String.format(
-        Locale.ROOT, "%.3f [%.3f - %.3f]", median(sorted), sorted.get(low), sorted.get(high));
+    return String.format(Locale.ROOT, format, median(sorted), sorted.get(low), sorted.get(high));
   }
 }

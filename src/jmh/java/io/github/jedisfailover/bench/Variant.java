@@ -2,31 +2,31 @@ package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.testing.FreePorts;
-import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.comparison.ReadmeSettings;
+import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import redis.clients.jedis.ConnectionPoolConfig;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
-import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
-/** The clients under measurement; the same pool and connection settings for all. */
+/**
+ * The clients under measurement; plain Jedis uses only the master, and the others have the {@link
+ * ReadmeSettings}.
+ */
 @State(Scope.Benchmark)
 public class Variant {
-  static final String PORT = "bench.port";
-  private static final JedisClientConfig CONFIG =
-      DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3).build();
+  static final String NODES = "bench.nodes";
 
   private final Map<Client, UnifiedJedis> clients = new EnumMap<>(Client.class);
   private RedisFailover pair;
@@ -37,15 +37,28 @@ public class Variant {
     return redis;
   }
 
+  /** Returns the value of the property {@link #NODES}, which begins with the master. */
+  static String nodes(RedisGroup group) {
+    return Stream.of(group.addresses()).map(NodeAddress::toString).collect(Collectors.joining(","));
+  }
+
   @Setup(Level.Trial)
   public void open() {
-    NodeAddress server = new NodeAddress(RedisServers.LOOPBACK, Integer.getInteger(PORT));
-    clients.put(Client.RAW, raw(server));
-    clients.put(Client.OURS, ours(server));
-    clients.put(Client.PAIR, pair(server));
-    for (String key : Keys.all()) {
-      clients.get(Client.RAW).set(key, Keys.VALUE);
+    NodeAddress[] nodes =
+        Stream.of(System.getProperty(NODES).split(","))
+            .map(NodeAddress::parse)
+            .toArray(NodeAddress[]::new);
+    try (Jedis master = new Jedis(nodes[0].host(), nodes[0].port())) {
+      for (String key : Keys.all()) {
+        master.set(key, Keys.VALUE);
+      }
+      master.waitReplicas(ReadmeSettings.REPLICAS, 0);
     }
+    RedisFailoverClient ours = ReadmeSettings.client(nodes).build();
+    clients.put(Client.RAW, raw(nodes[0]));
+    clients.put(Client.OURS, ours);
+    clients.put(Client.PAIR, pair(nodes));
+    ReadmeSettings.awaitHealthy(ours);
   }
 
   /** Warm-up takes whole rounds, so turn 0 of the measurement is turn 0 here too. */
@@ -57,28 +70,12 @@ public class Variant {
   private static UnifiedJedis raw(NodeAddress server) {
     return RedisClient.builder()
         .hostAndPort(new HostAndPort(server.host(), server.port()))
-        .clientConfig(CONFIG)
         .poolConfig(pool())
         .build();
   }
 
-  private static UnifiedJedis ours(NodeAddress server) {
-    return RedisFailoverClient.builder()
-        .nodes(server)
-        .clientConfig(CONFIG)
-        .poolConfig(pool())
-        .monitor(loneVoter())
-        .build();
-  }
-
-  private UnifiedJedis pair(NodeAddress server) {
-    pair =
-        RedisFailover.builder()
-            .nodes(server)
-            .clientConfig(CONFIG)
-            .poolConfig(pool())
-            .monitor(loneVoter())
-            .build();
+  private UnifiedJedis pair(NodeAddress... nodes) {
+    pair = RedisFailover.builder().nodes(nodes).settings(ReadmeSettings.PROPERTIES).build();
     return RedisClient.builder()
         .connectionProvider(pair.connectionProvider())
         .commandExecutor(pair.commandExecutor())
@@ -91,12 +88,6 @@ public class Variant {
     pool.setMaxTotal(16);
     pool.setMaxIdle(16);
     return pool;
-  }
-
-  private static MonitorConfig loneVoter() {
-    int port = new FreePorts().any(RedisServers.LOOPBACK);
-    NodeAddress voter = new NodeAddress(RedisServers.LOOPBACK, port);
-    return MonitorConfig.builder().voters(voter).listen(voter).build();
   }
 
   @TearDown(Level.Trial)

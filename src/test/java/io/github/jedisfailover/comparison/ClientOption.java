@@ -14,7 +14,7 @@ record ClientOption(Subject subject, boolean withSentinels, Duration detection) 
   static ClientOption parse(String text) {
     String[] parts = text.split("@", 2);
     Subject subject = Subject.valueOf(parts[0].replace(SENTINELS, "").toUpperCase(Locale.ROOT));
-    long byDefault = subject == Subject.ELECTION ? 3 : 1;
+    long byDefault = subject == Subject.README ? 3 : 1;
     return new ClientOption(
         subject,
         parts[0].endsWith(SENTINELS),

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.comparison;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -11,6 +10,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,7 +36,7 @@ final class Deployment implements AutoCloseable {
                 .toArray(NodeAddress[]::new));
     if (client.withSentinels()) {
       sentinels = RealSentinels.start(servers, group, "", detection);
-    } else if (client.subject() != Subject.ELECTION) {
+    } else if (client.subject() != Subject.README) {
       int copies = client.subject() == Subject.REPLICATED ? 1 : 0;
       monitors =
           LocalMonitors.builder(servers)
@@ -76,7 +76,12 @@ final class Deployment implements AutoCloseable {
   }
 
   RedisFailoverClient.Builder participant() {
-    return builder().election(ElectionMode.NODES).unreachableAfter(detection);
+    return ReadmeSettings.client(group.addresses()).unreachableAfter(detection);
+  }
+
+  /** Returns a file for an application's log, which is deleted with the servers. */
+  Path log() {
+    return servers.scratch("application").resolve("log");
   }
 
   private RedisFailoverClient.Builder builder() {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.comparison;
 
 import io.github.jedisfailover.testing.RedisNode;
+import java.time.Duration;
 import java.util.function.BiConsumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
@@ -23,6 +24,9 @@ enum Fault {
 
   static final int SLOW_SECONDS = 10;
 
+  /** With the {@link ReadmeSettings}, a hung master is replaced after this time. */
+  private static final int DOWN_AFTER_SECONDS = 30;
+
   private final BiConsumer<Deployment, RedisNode> strike;
 
   Fault(BiConsumer<Deployment, RedisNode> strike) {
@@ -33,6 +37,15 @@ enum Fault {
     try (Jedis jedis = new Jedis(master.address().host(), master.port(), 2_000 * SLOW_SECONDS)) {
       jedis.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", Integer.toString(SLOW_SECONDS));
     }
+  }
+
+  /** Returns how long the fault must last, so that every client can recover from it. */
+  long seconds(Duration detection) {
+    return switch (this) {
+      case SLOW -> SLOW_SECONDS + 1;
+      case STOP -> Math.max(DOWN_AFTER_SECONDS, detection.toSeconds()) + 5;
+      default -> detection.toSeconds() + 8;
+    };
   }
 
   void strike(Deployment redis, RedisNode master) {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class OneFault {
   private static final long WARM_SECONDS = 3;
+  private static final long RECOVERY_SECONDS = 5;
 
   private OneFault() {}
 
@@ -48,7 +49,7 @@ public final class OneFault {
       TimeUnit.NANOSECONDS.sleep(struck + TimeUnit.SECONDS.toNanos(seconds) - System.nanoTime());
       replaced = replicas.stream().anyMatch(node -> "master".equals(node.role()));
       fault.end(redis, master);
-      TimeUnit.SECONDS.sleep(seconds / 3);
+      TimeUnit.SECONDS.sleep(Math.min(seconds / 3, RECOVERY_SECONDS));
     }
     return Figures.of(struck, replaced, load.writes(), load.reads());
   }

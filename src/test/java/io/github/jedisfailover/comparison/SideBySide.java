@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
@@ -21,18 +22,18 @@ import java.util.function.ToLongFunction;
  *   <li>{@code --runs N}, default 3
  *   <li>{@code --client ours,lettuce,..}, see {@link Subject}; {@code jedis+sentinels} uses Redis
  *       Sentinels instead of embedded monitors. A suffix such as {@code @30} sets {@code downAfter}
- *       in seconds (default 1), or {@code unreachableAfter} for {@code election} (default 3).
+ *       in seconds (default 1), or {@code unreachableAfter} for {@code readme} (default 3).
  *   <li>{@code --fault none,kill,stop,slow,cut}. A cut drops the master's packets in a new network
  *       namespace, which needs root.
- *   <li>{@code --seconds N}: the duration of a fault, by default 7 more than the client's suffix.
- *       The slow command always takes 10.
+ *   <li>{@code --seconds N}: the duration of a fault, by default 8 more than the client's suffix,
+ *       and at least 35 for {@code stop}. The slow command always takes 10.
  *   <li>{@code --writer other}: the client only reads, and plain Jedis writes
  *   <li>{@code --chart FILE} for the SVG chart, by default {@code target/outage.svg}
  * </ul>
  */
 public final class SideBySide {
   private static final String CLIENTS =
-      "election@3,jedis+sentinels@3,lettuce+sentinels@3,redisson+sentinels@3";
+      "readme,jedis+sentinels@3,lettuce+sentinels@3,redisson+sentinels@3";
   private static final String ROW =
       "%-5s %-18s %18s %18s %18s %12s %12s %12s %18s %12s %10s %10s%n";
 
@@ -55,14 +56,13 @@ public final class SideBySide {
         "backward",
         "failover");
     OutageChart chart = new OutageChart();
-    for (String fault : option(args, "--fault", "kill,cut,slow").split(",")) {
+    for (String fault : option(args, "--fault", "kill,cut,slow,stop").split(",")) {
       Map<String, List<Figures>> found = new LinkedHashMap<>();
       for (int run = 0; run < runs; run++) {
         for (String client : option(args, "--client", CLIENTS).split(",")) {
           long seconds =
-              "slow".equalsIgnoreCase(fault)
-                  ? Fault.SLOW_SECONDS
-                  : ClientOption.parse(client).detection().toSeconds() + 7;
+              Fault.valueOf(fault.toUpperCase(Locale.ROOT))
+                  .seconds(ClientOption.parse(client).detection());
           Figures figures =
               run(
                   "cut".equalsIgnoreCase(fault),
@@ -77,9 +77,10 @@ public final class SideBySide {
       found.forEach((client, figures) -> chart.add(fault, client, figures));
       Files.writeString(Path.of(option(args, "--chart", "target/outage.svg")), chart.svg());
     }
+    System.out.printf("%n%s", chart.longestReads());
   }
 
-  private static String option(String[] args, String name, String otherwise) {
+  static String option(String[] args, String name, String otherwise) {
     int at = Arrays.asList(args).indexOf(name);
     return at < 0 || at + 1 == args.length ? otherwise : args[at + 1];
   }

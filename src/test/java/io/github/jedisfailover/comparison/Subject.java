@@ -3,6 +3,7 @@ package io.github.jedisfailover.comparison;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.lettuce.core.ReadFrom;
@@ -12,6 +13,7 @@ import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -53,10 +55,8 @@ enum Subject {
     }
   },
 
-  /**
-   * This library with node election, {@code unreachableAfter} and the default {@code downAfter}.
-   */
-  ELECTION {
+  /** This library with the {@link ReadmeSettings}. */
+  README {
     @Override
     Session connect(Deployment redis) {
       RedisFailoverClient client = redis.participant().build();
@@ -68,14 +68,7 @@ enum Subject {
   JEDIS {
     @Override
     Session connect(Deployment redis) {
-      RedisSentinelClient client =
-          RedisSentinelClient.builder()
-              .masterName(redis.masterName())
-              .sentinels(
-                  redis.monitorAddresses().stream()
-                      .map(a -> new HostAndPort(a.host(), a.port()))
-                      .collect(Collectors.toSet()))
-              .build();
+      RedisSentinelClient client = jedis(redis.monitorAddresses());
       return new Session(client::set, client::get, client::close);
     }
   },
@@ -137,6 +130,16 @@ enum Subject {
   }
 
   abstract Session connect(Deployment redis);
+
+  static RedisSentinelClient jedis(List<NodeAddress> sentinels) {
+    return RedisSentinelClient.builder()
+        .masterName(LocalMonitors.NAME)
+        .sentinels(
+            sentinels.stream()
+                .map(a -> new HostAndPort(a.host(), a.port()))
+                .collect(Collectors.toSet()))
+        .build();
+  }
 
   private static Session session(RedisFailoverClient.Builder builder) {
     RedisFailoverClient client = builder.build();
