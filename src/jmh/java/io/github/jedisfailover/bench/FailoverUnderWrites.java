@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -36,7 +36,12 @@ final class FailoverUnderWrites implements AutoCloseable {
   private final RedisNode master;
   private final List<RedisFailoverClient> clients = new ArrayList<>();
   private final Set<String> failed = ConcurrentHashMap.newKeySet();
-  private final LongAdder acknowledged = new LongAdder();
+  private final AtomicLong acknowledged = new AtomicLong();
+
+  /**
+   * Completes after as many writes as there are threads, so that the fault meets a running load.
+   */
+  private final CompletableFuture<Boolean> running = new CompletableFuture<>();
 
   /**
    * @param writesPerSecond the rate before the fault
@@ -56,8 +61,8 @@ final class FailoverUnderWrites implements AutoCloseable {
 
   Result run(boolean saturated, boolean losesHost) throws InterruptedException {
     CompletableFuture<Long> fault =
-        CompletableFuture.supplyAsync(
-            () -> strike(losesHost),
+        running.thenApplyAsync(
+            any -> strike(losesHost),
             CompletableFuture.delayedExecutor(LOAD_MILLIS, TimeUnit.MILLISECONDS));
     try (Crowd crowd = new Crowd(THREADS, Thread::new)) {
       crowd.runOnce(thread -> writeUntilRecovered(thread, saturated, fault), LOAD_MILLIS);
@@ -77,7 +82,7 @@ final class FailoverUnderWrites implements AutoCloseable {
 
   /** Returns the writes per second until now. */
   private long strike(boolean losesHost) {
-    long rate = acknowledged.sum() * 1_000 / LOAD_MILLIS;
+    long rate = (acknowledged.get() - THREADS) * 1_000 / LOAD_MILLIS;
     if (losesHost) {
       DelayedNetwork.dropPacketsFrom(master, true);
     }
@@ -107,7 +112,9 @@ final class FailoverUnderWrites implements AutoCloseable {
       } else {
         client.rpush(LIST, value);
       }
-      acknowledged.increment();
+      if (acknowledged.incrementAndGet() == THREADS) {
+        running.complete(true);
+      }
       return true;
     } catch (JedisException e) {
       failed.add(value);
