@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,19 @@ final class PropertiesForEditors {
   public static void main(String... file) throws IOException {
     Path path = Path.of(file[0]);
     Files.createDirectories(path.getParent());
-    Files.writeString(path, JsonWriter.standard().writeToString(metadata()));
+    Files.writeString(path, JsonWriter.standard().writeToString(sorted(metadata())));
+  }
+
+  /** Sorts the keys of all maps, which makes the jar reproducible. */
+  private static Object sorted(Object json) {
+    if (json instanceof Map<?, ?> map) {
+      Map<Object, Object> sorted = new TreeMap<>();
+      map.forEach((key, value) -> sorted.put(key, sorted(value)));
+      return sorted;
+    }
+    return json instanceof List<?> list
+        ? list.stream().map(PropertiesForEditors::sorted).toList()
+        : json;
   }
 
   private static Map<String, Object> metadata() {

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -64,6 +65,21 @@ class SpringSettingsTest {
       }
     }
     assertThat(compared).isGreaterThan(40);
+  }
+
+  /** The order of {@code Map.of} differs between JVMs, so each build would have another jar. */
+  @Test
+  void theMetadataHasSortedKeys() throws IOException {
+    assertSortedKeys(JsonParser.parseString(Files.readString(METADATA)));
+  }
+
+  private static void assertSortedKeys(JsonElement element) {
+    if (element instanceof JsonObject object) {
+      assertThat(new ArrayList<>(object.keySet())).isSorted();
+      object.entrySet().forEach(entry -> assertSortedKeys(entry.getValue()));
+    } else if (element.isJsonArray()) {
+      element.getAsJsonArray().forEach(SpringSettingsTest::assertSortedKeys);
+    }
   }
 
   private static String plain(Matcher row) {
