@@ -783,8 +783,6 @@
         </dependencies>
         <executions>
           <execution>
-            <!-- For the manifests and BuildCommit. Sources that were unpacked inside another repository must
-                 not get that repository's commit. -->
             <id>commit</id>
             <phase>process-resources</phase>
             <goals>
@@ -792,21 +790,15 @@
             </goals>
             <configuration>
               <target>
-                <exec executable="git" dir="${project.basedir}" failifexecutionfails="false"
-                      outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
-                </exec>
-                <condition property="build.commit" value="${git.output}" else="unknown">
-                  <equals arg1="${git.status}" arg2="0"/>
-                </condition>
-                <echo file="${project.build.outputDirectory}/io/github/jedisfailover/internal/base/runtime/commit.txt"
-                      message="${build.commit}"/>
+                <property name="commit.file" location="${project.build.outputDirectory}/io/github/jedisfailover/internal/base/runtime/commit.txt"/>
+                <ant antfile="src/build/steps.xml" target="commit" dir="${project.basedir}" inheritRefs="true"/>
+                <!-- The properties of a called Ant file do not reach Maven. -->
+                <loadfile property="build.commit" srcFile="${commit.file}"/>
               </target>
               <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
           <execution>
-            <!-- Names, types and texts of the Spring properties, out of the table of settings. -->
             <id>properties-for-editors</id>
             <phase>process-classes</phase>
             <goals>
@@ -814,15 +806,11 @@
             </goals>
             <configuration>
               <target>
-                <java classname="io.github.jedisfailover.integration.spring.PropertiesForEditors" classpathref="maven.compile.classpath" fork="true" failonerror="true">
-                  <arg value="${project.build.outputDirectory}/META-INF/spring-configuration-metadata.json"/>
-                </java>
+                <ant antfile="src/build/steps.xml" target="properties-for-editors" dir="${project.basedir}" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- The descriptor is compiled by itself and kept under META-INF, so that the build and the
-                 optional dependencies stay on the class path. -->
             <id>module-descriptor</id>
             <phase>prepare-package</phase>
             <goals>
@@ -830,30 +818,11 @@
             </goals>
             <configuration>
               <target>
-                <property name="descriptor" location="${project.build.outputDirectory}/META-INF/versions/17"/>
-                <path id="modules">
-                  <restrict>
-                    <path refid="maven.compile.classpath"/>
-                    <name xmlns="antlib:org.apache.tools.ant.types.resources.selectors"
-                          regex="(jedis|redis-authx|commons-pool2|resilience4j|slf4j-api|gson|json|junit|opentest4j|apiguardian|jspecify)-[\w.-]+\.jar$"/>
-                  </restrict>
-                </path>
-                <delete dir="${descriptor}"/>
-                <mkdir dir="${descriptor}"/>
-                <javac srcdir="src/main/module" destdir="${descriptor}" modulepathref="modules"
-                       release="${maven.compiler.release}" includeantruntime="false">
-                  <!-- Jedis is an automatic module, and its types are part of the API. -->
-                  <compilerarg value="-Xlint:-requires-transitive-automatic"/>
-                  <compilerarg value="--patch-module"/>
-                  <compilerarg value="io.github.jedisfailover=${project.build.outputDirectory}"/>
-                </javac>
+                <ant antfile="src/build/steps.xml" target="module-descriptor" dir="${project.basedir}" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- Gradle takes the highest version that any POM names, and would replace the application's Jedis.
-                 This metadata only prefers ours. Its range ends there, so a later beta is never selected.
-                 The constraint repeats the preference, without which failOnDynamicVersions() rejects the range. -->
             <id>gradle-metadata</id>
             <phase>package</phase>
             <goals>
@@ -861,18 +830,9 @@
             </goals>
             <configuration>
               <target>
-                <!-- The published POM ignores -D options for the versions of dependencies, so this file does too. -->
-                <xmlproperty file="pom.xml" keepRoot="false"/>
-                <condition property="status" value="integration" else="release">
-                  <matches string="${project.version}" pattern="SNAPSHOT$"/>
-                </condition>
-                <property name="metadata" location="${project.build.directory}/${project.build.finalName}.module"/>
-                <copy file="src/gradle/module.json" tofile="${metadata}" encoding="UTF-8" overwrite="true">
-                  <filterchain>
-                    <expandproperties/>
-                  </filterchain>
-                </copy>
-                <attachartifact file="${metadata}" type="module"/>
+                <ant antfile="src/build/steps.xml" target="gradle-metadata" dir="${project.basedir}" inheritRefs="true">
+                  <property name="finalName" value="${project.build.finalName}"/>
+                </ant>
               </target>
             </configuration>
           </execution>
@@ -884,33 +844,13 @@
             </goals>
             <configuration>
               <target>
-                <property name="launcher" location="${project.build.directory}/${project.artifactId}-sentinel"/>
-                <property name="jar" location="${project.build.directory}/${project.build.finalName}-sentinel.jar"/>
-                <property name="archive" location="${project.build.directory}/${project.build.finalName}-sentinel-${java.runtime.version}.jsa"/>
-                <property name="rehearsal" location="${project.build.directory}/rehearsal"/>
-                <copy file="src/sentinel/launcher.sh" tofile="${launcher}" overwrite="true">
-                  <filterset>
-                    <filter token="project.build.finalName" value="${project.build.finalName}"/>
-                  </filterset>
-                </copy>
-                <chmod file="${launcher}" perm="755"/>
-                <delete file="${archive}"/>
-                <mkdir dir="${rehearsal}"/>
-                <!-- The archive of loaded classes only makes the start faster: no failure of the build. -->
-                <exec executable="${java.home}/bin/java" failonerror="false" failifexecutionfails="false" timeout="60000" output="${rehearsal}/output.txt">
-                  <arg value="-XX:ArchiveClassesAtExit=${archive}"/>
-                  <arg value="-XX:TieredStopAtLevel=1"/>
-                  <arg value="-XX:+UseSerialGC"/>
-                  <arg value="-cp"/>
-                  <arg value="${jar}"/>
-                  <arg value="io.github.jedisfailover.internal.program.sentinel.Rehearsal"/>
-                  <arg value="${rehearsal}"/>
-                </exec>
+                <ant antfile="src/build/steps.xml" target="sentinel-launcher" dir="${project.basedir}" inheritRefs="true">
+                  <property name="finalName" value="${project.build.finalName}"/>
+                </ant>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- The tests start about 100 JVMs. See ChildJvm, which also works without the archive. -->
             <id>class-archive-of-child-jvms</id>
             <phase>${archive.phase}</phase>
             <goals>
@@ -918,24 +858,7 @@
             </goals>
             <configuration>
               <target unless="${skipTests}">
-                <delete dir="${child.jvm}"/>
-                <mkdir dir="${child.jvm}"/>
-                <mkdir dir="${project.build.testOutputDirectory}"/>
-                <zip destfile="${child.jvm}/tests.jar" basedir="${project.build.testOutputDirectory}" compress="false"/>
-                <zip destfile="${child.jvm}/main.jar" basedir="${project.build.outputDirectory}" compress="false"/>
-                <pathconvert property="jars">
-                  <filelist dir="${child.jvm}" files="tests.jar,main.jar"/>
-                  <restrict>
-                    <path refid="maven.test.classpath"/>
-                    <name xmlns="antlib:org.apache.tools.ant.types.resources.selectors" name="*.jar"/>
-                  </restrict>
-                </pathconvert>
-                <echo file="${child.jvm}/class-path.txt" encoding="UTF-8" message="${jars}"/>
-                <java classname="io.github.jedisfailover.testsupport.ChildJvmRehearsal" classpath="${jars}" fork="true"
-                      timeout="120000" output="${child.jvm}/output.txt">
-                  <jvmarg value="-XX:ArchiveClassesAtExit=${child.jvm}/classes.jsa"/>
-                  <jvmarg line="${test.jvm}"/>
-                </java>
+                <ant antfile="src/build/steps.xml" target="class-archive-of-child-jvms" dir="${project.basedir}" inheritRefs="true"/>
               </target>
             </configuration>
           </execution>
@@ -947,24 +870,9 @@
             </goals>
             <configuration>
               <target>
-                <loadresource property="slowest" quiet="true">
-                  <concat>
-                    <fileset dir="${project.build.directory}" includes="*-reports/*.txt">
-                      <date datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX" when="after"/>
-                    </fileset>
-                  </concat>
-                  <filterchain>
-                    <tokenfilter>
-                      <containsregex pattern="^Tests run:.*Time elapsed: (\d+).* in io.github.jedisfailover.(\S+)" replace="     \1 s  \2"/>
-                      <!-- Seconds that are aligned to the right sort as text. -->
-                      <replaceregex pattern="^ *([ \d]{5} s)" replace="\1"/>
-                    </tokenfilter>
-                    <sortfilter reverse="true"/>
-                    <headfilter lines="20"/>
-                  </filterchain>
-                </loadresource>
-                <property name="slowest" value="No test has run."/>
-                <echo level="info" message="The slowest test classes:${line.separator}${slowest}"/>
+                <ant antfile="src/build/steps.xml" target="slowest-tests" dir="${project.basedir}" inheritRefs="true">
+                  <property name="started" value="${maven.build.timestamp}"/>
+                </ant>
               </target>
             </configuration>
           </execution>
@@ -1394,22 +1302,7 @@
               <execution>
                 <id>demo</id>
                 <configuration>
-                  <source>
-                    project.setArtifactFilter(new org.apache.maven.artifact.resolver.filter.ScopeArtifactFilter("compile"));
-                    path = project.getBuild().getDirectory() + "/demo";
-                    for (library : project.getArtifacts()) path += File.pathSeparator + library.getFile();
-                    demo = new ProcessBuilder(new String[] {
-                      System.getProperty("java.home") + "/bin/java", "-Xmx512m", "-classpath", path,
-                      "-Dlogback.configurationFile=src/test/resources/logback-test.xml"});
-                    options = session.getUserProperties();
-                    for (name : new String[] {"redis.server", "ha.log"}) {
-                      if (options.containsKey(name)) demo.command().add("-D" + name + "=" + options.get(name));
-                    }
-                    demo.command().add("io.github.jedisfailover.samples.demo.FailoverDemo");
-                    demo.command().addAll(Collections.list(new StringTokenizer(options.getProperty("demo.args", ""))));
-                    // The demo has printed the cause of a failure, which an error of this script would obscure.
-                    if (demo.directory(project.getBasedir()).inheritIO().start().waitFor() != 0) System.exit(1);
-                  </source>
+                  <source>source(new File(project.getBasedir(), "src/build/demo.bsh").getPath());</source>
                 </configuration>
               </execution>
             </executions>

@@ -37,6 +37,11 @@ final class ReadProperties {
 
   static Set<String> ofTestsAndPom() throws IOException {
     Set<String> names = inPom(Files.readString(Path.of("pom.xml")));
+    try (Stream<Path> programs = Files.list(Path.of("src/build"))) {
+      for (Path program : programs.toList()) {
+        names.addAll(inPom(Files.readString(program)));
+      }
+    }
     try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
       for (Path file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
         names.addAll(inJava(Files.readString(file)));
