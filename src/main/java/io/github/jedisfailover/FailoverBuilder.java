@@ -698,6 +698,10 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
     return named.jedisPool(given);
   }
 
+  final List<String> ignoredByJedisPool() {
+    return named.ignoredByJedisPool();
+  }
+
   /** What the door itself changes about connections. */
   FailoverConfig connecting(FailoverConfig group) {
     return group;

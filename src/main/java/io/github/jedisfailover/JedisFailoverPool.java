@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.execution.adapter.JedisLoans;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisObjects;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -183,6 +184,13 @@ public class JedisFailoverPool extends JedisPool {
     } catch (RuntimeException e) {
       super.close();
       throw e;
+    }
+    List<String> ignored = settings.ignoredByJedisPool();
+    if (!ignored.isEmpty()) {
+      log.warn(
+          "[{}] JedisFailoverPool ignores {}. Use poolConfig(..), or set preset to standard",
+          runtime.observation().figures().client(),
+          String.join(", ", ignored));
     }
     objects.open(runtime.context(), runtime.calls());
     runtime.calls().include(this::getNumActive);

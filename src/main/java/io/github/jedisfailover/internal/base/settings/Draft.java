@@ -27,6 +27,7 @@ final class Draft {
   final LoginDraft login = new LoginDraft();
   final CacheSettings cache = new CacheSettings();
   final List<Consumer<GenericObjectPoolConfig<?>>> pool = new ArrayList<>();
+  final List<String> poolNames = new ArrayList<>();
   final List<UnaryOperator<RetryPolicy>> retry = new ArrayList<>();
   final List<NodeAddress> sentinels = new ArrayList<>();
   String zone;

@@ -163,6 +163,11 @@ public final class NamedSettings {
     return UnsizedPoolConfig.sized(pool, STANDARD_JEDIS_POOL_SIZE);
   }
 
+  /** Returns the names of the given settings that {@link #jedisPool} does not apply. */
+  public List<String> ignoredByJedisPool() {
+    return draft.isStandard() ? List.of() : draft.poolNames.stream().distinct().toList();
+  }
+
   /** How to connect to the Sentinels, on top of what the application configured for them. */
   public JedisClientConfig sentinelLogin(JedisClientConfig given) {
     return draft.login.sentinels(given);

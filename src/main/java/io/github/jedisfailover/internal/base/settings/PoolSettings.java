@@ -96,6 +96,7 @@ final class PoolSettings {
         type,
         (draft, text) -> {
           V value = read.apply(text);
+          draft.poolNames.add("pool." + name);
           draft.pool.add(config -> setter.accept(config, value));
         });
   }
