@@ -120,6 +120,7 @@ public final class ClientRuntime implements AutoCloseable {
                 events.publish(
                     new FailoverEvent.ConnectionsCut(client, clock.wallNow(), node, count)),
             following);
+    observation.calls().reportFailuresOn(pools.timeouts());
     probes = new Probes(protocol.connections(), clock, threads);
     routes = new Routes(pools, config.readFrom());
     probes.reportTo(routes::masterReported);

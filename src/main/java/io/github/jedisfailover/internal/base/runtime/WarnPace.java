@@ -21,4 +21,10 @@ public final class WarnPace {
     return (last == NEVER || nowMillis - last >= PERIOD_MILLIS)
         && lastMillis.compareAndSet(last, nowMillis);
   }
+
+  /** Returns how long it takes until {@link #due(long)} allows a warning; 0 if it does now. */
+  public long millisUntilDue(long nowMillis) {
+    long last = lastMillis.get();
+    return last == NEVER ? 0 : Math.max(0, PERIOD_MILLIS - (nowMillis - last));
+  }
 }

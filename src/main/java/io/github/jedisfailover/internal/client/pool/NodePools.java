@@ -328,6 +328,10 @@ public final class NodePools implements AutoCloseable {
     return current().stream().filter(pool -> pool.role() == NodeRole.MASTER).findAny();
   }
 
+  public TimeoutWatch timeouts() {
+    return timeouts;
+  }
+
   public Multiplexing sharing() {
     return sharing;
   }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
@@ -106,9 +107,16 @@ public final class CallWatch implements AutoCloseable {
   }
 
   private void resumed(NodeAddress from, NodeAddress to, long gapNanos) {
+    // The gap excludes the time in which no call waited.
+    long outageBegan = clock.nanos() - Math.max(gapNanos, gap.sinceLastGood());
     metrics.writesResumed(gapNanos);
     listener.resumed(from, to, gapNanos);
-    failures.logRemaining();
+    failures.logIfAnySince(outageBegan);
+  }
+
+  /** Sets the timer that logs the failed calls which the rate limit has held back. */
+  public void reportFailuresOn(TimeoutWatch watch) {
+    failures.reportOn(watch);
   }
 
   /** {@code null} unless somebody observes. */

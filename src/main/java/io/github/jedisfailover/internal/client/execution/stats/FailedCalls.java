@@ -4,16 +4,19 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.GroupName;
+import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the most recent failed calls of one client, and logs failures: the first at once, and those
- * that follow soon after it as a count. Thread-safe.
+ * that follow soon after it as a count, within a minute. Thread-safe.
  */
 @NullMarked
 final class FailedCalls {
@@ -25,11 +28,18 @@ final class FailedCalls {
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<CallWatch.Failed> last = new ArrayDeque<>(); // under the lock
   private final WarnPace pace = new WarnPace();
-  private long unlogged; // under the lock
+  private volatile long unlogged; // written under the lock
+  private long latestNanos; // under the lock
+  private volatile @Nullable TimeoutWatch watch;
 
   FailedCalls(String client, MonotonicClock clock) {
     this.client = client;
     this.clock = clock;
+  }
+
+  void reportOn(TimeoutWatch timers) {
+    watch = timers;
+    timers.addTimer(now -> logIfDue());
   }
 
   void add(CallWatch.Failed failed) {
@@ -39,16 +49,44 @@ final class FailedCalls {
         last.removeFirst();
       }
       last.addLast(failed);
+      latestNanos = clock.nanos();
       unlogged++;
-      if (pace.due(clock.millis())) {
-        logFailures();
+      long wait = logIfDue();
+      TimeoutWatch timers = watch;
+      if (unlogged == 1 && timers != null) {
+        timers.expect(latestNanos + wait);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /** Logs the remaining count when an outage has ended or the client closes. */
+  /** Returns the nanoseconds until the next report, or {@code Long.MAX_VALUE} if none is needed. */
+  private long logIfDue() {
+    if (unlogged == 0) {
+      return Long.MAX_VALUE;
+    }
+    long now = clock.millis();
+    if (!pace.due(now)) {
+      return TimeUnit.MILLISECONDS.toNanos(pace.millisUntilDue(now));
+    }
+    logRemaining();
+    return Long.MAX_VALUE;
+  }
+
+  /** Logs the count at the end of an outage, unless all failures are older than the outage. */
+  void logIfAnySince(long nanos) {
+    lock.lock();
+    try {
+      if (latestNanos - nanos >= 0) {
+        logRemaining();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Logs the remaining count, regardless of the rate limit. */
   void logRemaining() {
     lock.lock();
     try {
