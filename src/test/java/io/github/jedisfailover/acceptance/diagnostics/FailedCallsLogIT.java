@@ -1,4 +1,4 @@
-package io.github.jedisfailover.acceptance.failover;
+package io.github.jedisfailover.acceptance.diagnostics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
