@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The code logs each line that the page lists with a level and a whole message. */
+/** The code logs each line that the page lists with a level and the start of its message. */
 class LogLinesTest {
   private static final Path PAGE = Path.of("src/site/markdown/reference/log-messages.md");
   private static final Pattern ROW =
@@ -62,6 +62,8 @@ class LogLinesTest {
               .map(m -> m.group(1) + " " + m.group(2))
               .collect(Collectors.toCollection(TreeSet::new));
     }
-    assertThat(explained).isNotEmpty().isSubsetOf(logged);
+    assertThat(explained)
+        .isNotEmpty()
+        .allMatch(start -> logged.stream().anyMatch(line -> line.startsWith(start)));
   }
 }

@@ -54,6 +54,7 @@ import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -317,7 +318,8 @@ public final class ClientRuntime implements AutoCloseable {
   private void changed(TopologySnapshot before, TopologySnapshot after) {
     after.master().ifPresent(master -> following.use(master.address()));
     Map<NodeAddress, AvoidReason> avoided =
-        source instanceof BuiltInSource ours ? ours.avoidedReplicas() : Map.of();
+        new HashMap<>(source instanceof BuiltInSource ours ? ours.avoidedReplicas() : Map.of());
+    avoided.values().remove(AvoidReason.DIVERGED_MASTER); // It concerns only the health.
     routes.avoid(avoided);
     probes.apply(after, avoided.keySet()); // first: what follows may write to a new master
     pools.use(source.masterProcess());

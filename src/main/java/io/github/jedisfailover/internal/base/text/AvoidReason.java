@@ -1,19 +1,25 @@
 package io.github.jedisfailover.internal.base.text;
 
+import io.github.jedisfailover.topology.NodeRole;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Why reads use a replica only as their last choice, although its link is up. If several reasons
- * apply, the first one is reported.
+ * Why reads use a replica only as their last choice, although its link is up, or why a master needs
+ * an operator. If several reasons apply, the first one is reported.
  */
 @NullMarked
 public enum AvoidReason {
   DIVERGED(
       "diverged",
-      "has rejected a replicated command, so its data differ from the master's",
-      "Find the command in its log, and correct its configuration. Then force a full synchronization: stop it, delete its RDB and AOF files, and start it. A plain restart keeps the wrong data"),
+      "has rejected a replicated command, so its data may differ from the master's",
+      "First find the command in its log, after '== CRITICAL =='. Only if the error was harmless, run CONFIG RESETSTAT on it. Otherwise correct its configuration, and force a full synchronization: stop it, delete its RDB and AOF files, and start it. A plain restart keeps the wrong data"),
+  /** Changes no route. Earlier releases ignore its word. */
+  DIVERGED_MASTER(
+      "diverged-master",
+      "rejected a replicated command while it was a replica, so its data may differ from what clients have written",
+      "First find the command in its log, after '== CRITICAL =='. Unless the error was harmless, correct its configuration and repair the affected keys through the master. Then run CONFIG RESETSTAT on it"),
   STALLED(
       "stalled",
       "has applied nothing of the replication stream for 5 s or more",
@@ -55,13 +61,26 @@ public enum AvoidReason {
     return this != HIDDEN;
   }
 
+  public boolean appliesTo(NodeRole role) {
+    return role == (this == DIVERGED_MASTER ? NodeRole.MASTER : NodeRole.REPLICA);
+  }
+
   /** The cause, to follow the replica's address. */
   public String cause() {
     return cause;
   }
 
-  /** The cause, the effect and the fix, to follow the replica's address. */
+  /** The cause and the effect, to follow the node's address. */
+  public String problem() {
+    return this == DIVERGED_MASTER ? cause : cause + ". It serves reads only if no other node can";
+  }
+
+  public String fix() {
+    return fix;
+  }
+
+  /** The cause, the effect and the fix, to follow the node's address. */
   public String explanation() {
-    return cause + ". It serves reads only if no other node can. " + fix;
+    return problem() + ". " + fix;
   }
 }

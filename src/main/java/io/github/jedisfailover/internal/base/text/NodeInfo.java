@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +20,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class NodeInfo {
   public static final NodeInfo NONE = parse("");
+
+  private static final Pattern MODULE = Pattern.compile("(?m)^module:name=(?!vectorset,|lua,)");
+  private static final String COMMAND_PREFIX = "cmdstat_";
 
   private final String text;
 
@@ -37,6 +41,9 @@ public final class NodeInfo {
    * @param offset the last one that it has acknowledged; -1 if unknown
    */
   public record Replica(NodeAddress address, String state, long lagSeconds, long offset) {}
+
+  /** How often a command has failed in its execution, and how often it was rejected before. */
+  public record CommandErrors(String command, long failed, long rejected) {}
 
   private NodeInfo(String text, int[] index, int first, int end) {
     this.text = text;
@@ -162,8 +169,12 @@ public final class NodeInfo {
    * vector sets as a module, and Valkey its Lua engine.
    */
   public boolean rewritesModules() {
-    return !field("config_file").isEmpty()
-        && text().lines().anyMatch(line -> line.matches("module:name=(?!vectorset,|lua,).*"));
+    return !field("config_file").isEmpty() && hasModules(text);
+  }
+
+  /** Whether an unparsed reply lists modules from files. */
+  public static boolean hasModules(String reply) {
+    return reply.contains("module:name=") && MODULE.matcher(reply).find();
   }
 
   /** Returns {@code standalone}, {@code cluster} or {@code sentinel}. Valkey renames the field. */
@@ -294,6 +305,27 @@ public final class NodeInfo {
   /** Returns how many commands have failed on a replication link or in the append-only file. */
   public OptionalLong unexpectedErrors() {
     return number("unexpected_error_replies");
+  }
+
+  /** Returns how many errors the server has replied to any client. */
+  public OptionalLong totalErrors() {
+    return number("total_error_replies");
+  }
+
+  /** Returns one entry for each line of the section {@code commandstats}. */
+  public List<CommandErrors> commandErrors() {
+    List<CommandErrors> commands = new ArrayList<>();
+    for (int i = first; i < end; i += 3) {
+      if (text.startsWith(COMMAND_PREFIX, index[i])) {
+        Map<String, String> parts = parts(value(i));
+        commands.add(
+            new CommandErrors(
+                name(i).substring(COMMAND_PREFIX.length()),
+                Parsed.number(parts.getOrDefault("failed_calls", "")).orElse(0),
+                Parsed.number(parts.getOrDefault("rejected_calls", "")).orElse(0)));
+      }
+    }
+    return commands;
   }
 
   /** Returns the listed replicas that have a valid address. */

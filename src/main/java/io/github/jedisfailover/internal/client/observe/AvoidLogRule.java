@@ -39,6 +39,11 @@ final class AvoidLogRule {
   }
 
   void changed(TopologySnapshot now, Map<NodeAddress, AvoidReason> verdicts, long millis) {
+    now.master()
+        .map(NodeView::address)
+        .filter(master -> verdicts.get(master) == AvoidReason.DIVERGED_MASTER)
+        .filter(master -> avoided.get(master) != AvoidReason.DIVERGED_MASTER)
+        .ifPresent(master -> output.avoided(master, AvoidReason.DIVERGED_MASTER));
     lines.keySet().retainAll(now.replicas().stream().map(NodeView::address).toList());
     serving = now.replicas().stream().filter(NodeView::fitForReads).map(NodeView::address).toList();
     avoided = verdicts;
@@ -49,6 +54,9 @@ final class AvoidLogRule {
   void reportDue(long millis) {
     for (NodeAddress replica : serving) {
       AvoidReason reason = avoided.get(replica);
+      if (reason == AvoidReason.DIVERGED_MASTER) {
+        continue; // The verdicts are newer than the topology.
+      }
       Line last = lines.get(replica);
       if (reason == null && last != null && !last.ended()) {
         lines.put(replica, new Line(last.reason(), last.at(), true));

@@ -211,19 +211,19 @@ final class HealthRule {
   }
 
   private void judgeAvoided() {
-    for (NodeView replica : seen.topology().replicas()) {
-      avoided(replica)
+    for (NodeView node : seen.topology().nodes()) {
+      String role = node.role() == NodeRole.MASTER ? "Master " : "Replica ";
+      avoided(node)
           .filter(reason -> reason.isFault() && !seen.closed())
           .ifPresent(
-              reason ->
-                  degraded.add("Replica " + replica.address() + " " + reason.explanation() + "."));
+              reason -> degraded.add(role + node.address() + " " + reason.explanation() + "."));
     }
   }
 
   /** A replica that serves no reads at all is reported for that. */
   private Optional<AvoidReason> avoided(NodeView node) {
     return Optional.ofNullable(seen.avoided().get(node.address()))
-        .filter(any -> node.role() == NodeRole.REPLICA && node.fitForReads());
+        .filter(reason -> reason.appliesTo(node.role()) && node.fitForReads());
   }
 
   /** After a failover, a replica serves reads before it replicates from the new master. */

@@ -238,7 +238,9 @@ public final class TopologyLog {
   private final class Avoidance implements AvoidLogRule.Output {
     @Override
     public void avoided(NodeAddress replica, AvoidReason reason) {
-      if (reason.isFault()) {
+      if (reason == AvoidReason.DIVERGED_MASTER) {
+        log.warn("[{}] master {} {}", owner, replica, reason.explanation());
+      } else if (reason.isFault()) {
         log.warn("[{}] replica {} {}", owner, replica, reason.explanation());
       } else {
         log.info("[{}] replica {} {}", owner, replica, reason.explanation());

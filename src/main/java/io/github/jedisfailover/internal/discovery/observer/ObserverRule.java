@@ -220,6 +220,9 @@ final class ObserverRule {
     replicas.sort(Comparator.comparing(NodeView::address));
     Map<NodeAddress, AvoidReason> avoided = new HashMap<>();
     seen.forEach((address, words) -> verdict(words).ifPresent(why -> avoided.put(address, why)));
+    if (same.stream().anyMatch(VoterAnswer::masterDiverged)) {
+      avoided.put(master, AvoidReason.DIVERGED_MASTER);
+    }
     return new Belief(epoch, master, 2 * down > same.size(), process(same), replicas, avoided);
   }
 

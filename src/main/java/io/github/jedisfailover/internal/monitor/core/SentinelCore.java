@@ -54,6 +54,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The Sentinel state machine: inputs and the time go in, actions come out. It reacts to each input
@@ -207,10 +208,11 @@ public final class SentinelCore implements MonitorCore {
   }
 
   /** Tells an elected monitor which replicas the reads have avoided under its predecessors. */
-  public void inheritAvoided(String master, Map<NodeAddress, AvoidReason> avoided) {
+  public void inheritAvoided(
+      String master, Map<NodeAddress, AvoidReason> avoided, Set<NodeAddress> suspects) {
     Group g = s.groups.get(master);
     if (g != null) {
-      AvoidRule.inherit(g, avoided);
+      AvoidRule.inherit(g, avoided, suspects);
     }
   }
 

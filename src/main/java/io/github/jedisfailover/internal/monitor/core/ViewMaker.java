@@ -70,7 +70,8 @@ final class ViewMaker {
         List.copyOf(g.strangers.keySet()),
         copies(g),
         g.settings.copies() == 0 ? "" : SyncReplicaJoinRule.obstacle(g),
-        !s.remembers);
+        !s.remembers,
+        g.published.avoided().get(g.currentMaster()) == AvoidReason.DIVERGED_MASTER);
   }
 
   private static SyncReplicaReport copies(Group g) {

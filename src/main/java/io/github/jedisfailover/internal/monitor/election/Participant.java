@@ -273,7 +273,7 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
-      leader.inherit(follower::masterSilence, follower.avoided());
+      leader.inherit(follower::masterSilence, follower.avoided(), follower.suspects());
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;

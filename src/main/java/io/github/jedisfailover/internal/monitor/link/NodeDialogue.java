@@ -38,6 +38,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   private final Function<Command, ProtocolCommand> renamed;
   private final LateWrites lateWrites;
   private final CommandPermissionCheck trial;
+  private final ErrorCountsReader errors = new ErrorCountsReader();
   private final boolean savesPromotion;
 
   /** Each is told once, and not with each attempt. */
@@ -70,7 +71,11 @@ final class NodeDialogue implements CommandLink.Dialogue {
   @Override
   public void carryOut(Connection connection, CoreAction action) {
     if (action instanceof CoreAction.AskInfo question) {
-      core.accept(new CoreInput.InfoRead(target, info(connection), question.number()));
+      InfoReport info =
+          errors.addTo(
+              info(connection),
+              sections -> Connections.ask(connection, called(Command.INFO), sections));
+      core.accept(new CoreInput.InfoRead(target, info, question.number()));
     } else if (action instanceof CoreAction.KillScript order) {
       Command what = order.function() ? Command.FUNCTION : Command.SCRIPT;
       Connections.ask(connection, called(what), "KILL");

@@ -87,6 +87,7 @@ public final class PortView {
         List.of(),
         SyncReplicaReport.NONE,
         "",
+        false,
         false);
   }
 

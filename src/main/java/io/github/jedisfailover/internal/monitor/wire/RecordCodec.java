@@ -49,9 +49,11 @@ public final class RecordCodec {
       add(words, replica.foreign() ? replica.instance().runId() : "", "foreign");
       add(words, replica.ahead() ? replica.instance().runId() : "", "lacking");
       if (replica.verdict().equals(DIVERGED)) {
-        NodeAddress address = replica.instance().address();
-        add(words, address.host() + "," + address.port(), DIVERGED);
+        addDiverged(words, replica.instance().address());
       }
+    }
+    if (group.diverged()) {
+      addDiverged(words, group.current());
     }
     add(words, Long.toString(group.configEpoch()), "epoch");
     add(words, record.replicationId(), "replication-id");
@@ -66,6 +68,10 @@ public final class RecordCodec {
               add(words, member.stale() ? member.runId() : "", "stale");
             });
     return words;
+  }
+
+  private static void addDiverged(List<String> words, NodeAddress node) {
+    add(words, node.host() + "," + node.port(), DIVERGED);
   }
 
   private static void add(List<String> words, String value, String label) {

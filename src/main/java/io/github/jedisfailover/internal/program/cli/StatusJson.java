@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.Finding;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.internal.program.doctor.VerdictRules;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ final class StatusJson {
     one.put("server", node.info().serverName());
     one.put("version", node.info().version());
     one.put("offset", node.offset() < 0 ? null : node.offset());
+    VerdictRules.verdict(facts, node.address()).ifPresent(why -> one.put("verdict", why.word()));
     if (node.replica()) {
       one.put(
           "follows",

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.program.doctor.Finding;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.internal.program.doctor.Rule;
+import io.github.jedisfailover.internal.program.doctor.VerdictRules;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,13 @@ final class StatusText {
       addTable(lines, election.table(), terminal);
       lines.add("");
       lines.addAll(election.lines());
+    }
+    for (Finding verdict : VerdictRules.of(facts).toList()) {
+      lines.add("");
+      lines.add(
+          terminal.doubtful(
+              Wrapped.text(verdict.where().get(0) + ": " + verdict.what(), "Note: ", "  ")));
+      lines.add(Wrapped.text(verdict.mend(), "  -> ", "     "));
     }
     List<Finding> wrong = Doctor.acute(facts);
     if (!wrong.isEmpty()) {

@@ -13,6 +13,7 @@ public final class Doctor {
     return Stream.of(
             TopologyRules.of(facts),
             LinkRules.of(facts),
+            VerdictRules.of(facts),
             DataRules.of(facts),
             DurabilityRules.of(facts),
             ServerRules.of(facts),

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -103,13 +104,15 @@ public record ElectionFacts(
    * @param active empty if it is not known whether a client leads
    * @param address the source address of its connection to a node
    * @param settings its failover settings by property name, as far as they are known
+   * @param verdicts about the nodes, by their current addresses
    */
   public record Leader(
       Optional<Boolean> active,
       Optional<String> address,
       List<String> obstacles,
       List<String> limits,
-      Map<String, String> settings) {
+      Map<String, String> settings,
+      Map<NodeAddress, AvoidReason> verdicts) {
     /** Without a heartbeat that has the settings, only the recorded {@code downAfter} is known. */
     boolean hasAnnouncedSettings() {
       return settings.size() > 1;

@@ -62,6 +62,8 @@ public enum Rule {
   OUTPUT_BUFFER_SMALL(WARNING, false, "`client-output-buffer-limit replica` is too small."),
   REPLICA_OF_OTHER(WARNING, false, "A replica replicates from a node other than the master."),
   REPLICA_LAGGING(WARNING, false, "A replica is more than 10 s or the whole backlog behind."),
+  REPLICA_AVOIDED(WARNING, false, "A replica has diverged, is stalled or has a wrong clock."),
+  MASTER_DIVERGED(WARNING, false, "The master rejected a command while it was a replica."),
   SETTINGS_DIFFER(WARNING, false, "The nodes have different settings."),
   EVICTS_WHAT_IS_READ(
       WARNING,
@@ -123,7 +125,11 @@ public enum Rule {
 
   /** Whether {@code --fail-on} applies to it. Existing scripts predate the exceptions. */
   public boolean affectsExitStatus() {
-    return this != REPLICATION_USER_SHARED && this != FINAL_SNAPSHOT && this != BACKLOG_LARGE;
+    return this != REPLICATION_USER_SHARED
+        && this != FINAL_SNAPSHOT
+        && this != BACKLOG_LARGE
+        && this != REPLICA_AVOIDED
+        && this != MASTER_DIVERGED;
   }
 
   public String summary() {

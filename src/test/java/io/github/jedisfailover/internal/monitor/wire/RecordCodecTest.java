@@ -48,6 +48,7 @@ class RecordCodecTest {
         List.of(),
         null,
         "",
+        false,
         false);
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -41,6 +42,7 @@ final class Deployment {
     int copies;
     long downAfterMillis = 2_000;
     Map<String, String> settings = Map.of();
+    Map<NodeAddress, AvoidReason> verdicts = Map.of();
     List<String> unsaved = List.of();
     boolean suspended;
 
@@ -65,7 +67,7 @@ final class Deployment {
                   MasterHistory.NONE)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),
-          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, settings),
+          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, settings, verdicts),
           OptionalLong.of(participants),
           suspended,
           rejected);

@@ -5,6 +5,7 @@ import static io.github.jedisfailover.internal.program.doctor.Deployment.ONE;
 import static io.github.jedisfailover.internal.program.doctor.Deployment.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -35,7 +36,12 @@ class DoctorTest {
   void onlyTheLaterFindingsNeverAffectTheExitStatus() {
     assertThat(Rule.values())
         .filteredOn(rule -> !rule.affectsExitStatus())
-        .containsExactly(Rule.BACKLOG_LARGE, Rule.REPLICATION_USER_SHARED, Rule.FINAL_SNAPSHOT);
+        .containsExactly(
+            Rule.BACKLOG_LARGE,
+            Rule.REPLICA_AVOIDED,
+            Rule.MASTER_DIVERGED,
+            Rule.REPLICATION_USER_SHARED,
+            Rule.FINAL_SNAPSHOT);
   }
 
   @ParameterizedTest
@@ -107,6 +113,18 @@ class DoctorTest {
             Rule.GROUP_UNKNOWN,
             Rule.GROUP_UNKNOWN,
             Rule.GROUP_UNKNOWN),
+        spoil(
+            d ->
+                d.elect().verdicts =
+                    Map.of(
+                        NodeAddress.parse(ONE),
+                        AvoidReason.STALLED,
+                        NodeAddress.parse(TWO),
+                        AvoidReason.HIDDEN),
+            Rule.REPLICA_AVOIDED),
+        spoil(
+            d -> watchers(d, w -> w.master.put(AvoidReason.FIELD, "diverged-master")),
+            Rule.MASTER_DIVERGED),
         spoil(d -> d.server(TWO).master(), Rule.SEVERAL_MASTERS),
         spoil(DoctorTest::alone, Rule.NO_REPLICA),
         spoil(d -> all(d, s -> s.info.put("slave_priority", "0")), Rule.NO_CANDIDATE),

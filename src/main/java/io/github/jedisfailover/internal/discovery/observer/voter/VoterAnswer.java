@@ -15,6 +15,7 @@ import java.util.List;
  * @param outlook of the next failover; for people
  * @param process which one at that address it lets clients use
  * @param votesWithheld why it gives no votes; empty if it does
+ * @param masterDiverged whether the master rejected a replicated command while it was a replica
  */
 public record VoterAnswer(
     long configEpoch,
@@ -23,7 +24,8 @@ public record VoterAnswer(
     MasterProcess process,
     List<Replica> replicas,
     Opinions.Outlook outlook,
-    String votesWithheld) {
+    String votesWithheld,
+    boolean masterDiverged) {
   /** Of a voter that foresees no trouble. */
   public VoterAnswer(
       long configEpoch,
@@ -31,7 +33,7 @@ public record VoterAnswer(
       boolean masterDown,
       MasterProcess process,
       List<Replica> replicas) {
-    this(configEpoch, master, masterDown, process, replicas, Opinions.Outlook.GOOD, "");
+    this(configEpoch, master, masterDown, process, replicas, Opinions.Outlook.GOOD, "", false);
   }
 
   public VoterAnswer {

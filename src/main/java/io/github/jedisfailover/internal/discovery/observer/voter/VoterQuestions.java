@@ -75,7 +75,8 @@ final class VoterQuestions {
                 ReadinessFields.split(master.get(ReadinessFields.LIMITS, "")))
             .withSecondMasters(
                 sameNode && serves ? secondMasters(master, replicas) : List.of(), current),
-        master.get(ReadinessFields.VOTES_WITHHELD, ""));
+        master.get(ReadinessFields.VOTES_WITHHELD, ""),
+        sameNode && master.get(AvoidReason.FIELD, "").equals(AvoidReason.DIVERGED_MASTER.word()));
   }
 
   /**

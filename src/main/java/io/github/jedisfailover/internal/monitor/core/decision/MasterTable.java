@@ -312,8 +312,8 @@ public record MasterTable(
   public Optional<ReplicationStatus> switchoverTarget() {
     Predicate<ReplicationStatus> synced =
         m -> !m.isMaster() && m.info().linkDownSeconds() >= 0 && !isBlankBesideMaster(m);
-    return PromotionRule.sentinelChoice(
-        candidates(m -> !isOutdated(m) && (!departures.syncedOnly() || synced.test(m))));
+    return PromotionRule.switchoverChoice(
+        candidates(m -> !isOutdated(m) && (!departures.syncedOnly() || synced.test(m))), master);
   }
 
   private boolean isBlankBesideMaster(ReplicationStatus member) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.topology.NodeRole;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *              Begins                                   Ends
- * DIVERGED     unexpected_error_replies grows           the counter is 0
+ * DIVERGED     a replicated command fails only here     the counter is reset
  * STALLED      behind, and no progress for 5 s          the offset moves, or is the master's
  * WRONG_CLOCK  certainly over 5 s from the master's     certainly within 5 s
  * HIDDEN       replica-announced no                     replica-announced yes
@@ -35,13 +36,10 @@ public final class ReplicaSigns {
   private static final long STEP_MILLIS = 1_000;
 
   private final Set<AvoidReason> reasons = EnumSet.noneOf(AvoidReason.class);
-  private @Nullable Errors errors;
+  private final Divergence divergence = new Divergence();
   private @Nullable Progress progress;
   private @Nullable Clock clock;
   private long clockSetAt = Long.MIN_VALUE;
-
-  /** The counter of a process that was a replica, and did not load its files. */
-  private record Errors(String runId, long count) {}
 
   /**
    * @param waitedMillis how long the offset has been unchanged while it was behind
@@ -60,38 +58,64 @@ public final class ReplicaSigns {
   }
 
   public Optional<AvoidReason> verdict() {
+    if (divergence.isDiverged()) {
+      return Optional.of(AvoidReason.DIVERGED);
+    }
     return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons.iterator().next());
+  }
+
+  /** Returns the verdict that applies to a node in this role. */
+  public Optional<AvoidReason> verdict(NodeRole role) {
+    return role == NodeRole.REPLICA
+        ? verdict()
+        : Optional.of(AvoidReason.DIVERGED_MASTER).filter(any -> isDiverged());
+  }
+
+  public boolean isDiverged() {
+    return divergence.isDiverged();
+  }
+
+  /** Whether it has new errors, but no reply has shown their commands. */
+  public boolean isSuspected() {
+    return divergence.isSuspected();
+  }
+
+  /** Continues with errors that another reader of its replies could not judge. */
+  public void suspect() {
+    divergence.suspect();
+  }
+
+  /**
+   * Judges the errors that the master's failures may explain.
+   *
+   * @param replied whether the master's counters have just been read
+   */
+  public void compareErrors(ReplicaSigns master, boolean replied) {
+    divergence.compare(master.divergence, replied);
   }
 
   /** Continues with a verdict that another monitor has reached. */
   public void inherit(AvoidReason reason) {
-    reasons.add(reason);
+    if (reason == AvoidReason.DIVERGED || reason == AvoidReason.DIVERGED_MASTER) {
+      divergence.inherit();
+    } else {
+      reasons.add(reason);
+    }
   }
 
-  /** Drops a verdict, and keeps the evidence. */
+  /** Drops a verdict other than a divergence, and keeps the evidence. */
   public void forget(AvoidReason reason) {
     reasons.remove(reason);
   }
 
-  /** Whether the node's last reply as a replica has shown no errors. */
+  /** Whether the node has had only harmless errors since its counter was 0. */
   public boolean hasNoErrors() {
-    return errors != null && errors.count() == 0;
+    return divergence.isIntact();
   }
 
   /** Takes the node's own reply, whatever its role is. */
   public void read(InfoReport info) {
-    long count = info.signs().errorReplies();
-    boolean replicates = !info.master() && !info.data().loading();
-    Errors before = errors;
-    errors = replicates ? new Errors(info.runId(), count) : null;
-    if (count == 0) {
-      reasons.remove(AvoidReason.DIVERGED);
-    } else if (!info.master()
-        && before != null
-        && before.runId().equals(info.runId())
-        && before.count() != count) { // A lower count has grown after CONFIG RESETSTAT.
-      reasons.add(AvoidReason.DIVERGED);
-    }
+    divergence.read(info);
     if (info.master()) {
       reasons.remove(AvoidReason.STALLED);
       progress = null;

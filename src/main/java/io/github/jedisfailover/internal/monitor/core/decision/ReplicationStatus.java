@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.decision;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param upstream the node that it is configured to replicate from; {@code null} for a master
  * @param obeys whether it would execute {@code REPLICAOF}
  * @param takesWrites {@code false} if it rejects writes because it cannot save
+ * @param verdict {@code null} if the monitor has none
  */
 @NullMarked
 public record ReplicationStatus(
@@ -25,12 +27,36 @@ public record ReplicationStatus(
     @Nullable NodeAddress upstream,
     boolean obeys,
     boolean takesWrites,
-    GroupRecord record) {
+    GroupRecord record,
+    @Nullable AvoidReason verdict) {
   /** The {@code slave_repl_offset} of a replica that has no position to resume from. */
   private static final long NO_OFFSET = 1;
 
   /** How long before the master was known to be gone a replica in sync may have lost its link. */
   private static final long LINK_TOLERANCE_MILLIS = 2_000;
+
+  /** A node without a verdict. */
+  public ReplicationStatus(
+      NodeAddress address,
+      InfoReport info,
+      @Nullable NodeAddress upstream,
+      boolean obeys,
+      boolean takesWrites,
+      GroupRecord record) {
+    this(address, info, upstream, obeys, takesWrites, record, null);
+  }
+
+  /** The same status with the verdict of these signs, if there is one. */
+  public ReplicationStatus with(@Nullable ReplicaSigns signs) {
+    AvoidReason reason = signs == null ? null : signs.verdict().orElse(null);
+    return reason == null
+        ? this
+        : new ReplicationStatus(address, info, upstream, obeys, takesWrites, record, reason);
+  }
+
+  boolean isDiverged() {
+    return verdict == AvoidReason.DIVERGED;
+  }
 
   public InfoReport.Data data() {
     return info.data();

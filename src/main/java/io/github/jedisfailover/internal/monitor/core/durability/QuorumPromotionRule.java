@@ -317,6 +317,7 @@ public final class QuorumPromotionRule {
                 .thenComparing(WatchedNode::takesWritesAsMaster)
                 .thenComparing(r -> detachedInfo(g, r).priority() != 0)
                 .thenComparing(Comparator.comparingInt(r -> -detachedInfo(g, r).priority()))
+                .thenComparing(r -> !g.isDiverged(r))
                 .thenComparing(Comparator.comparing(WatchedNode::address).reversed()));
   }
 

@@ -28,9 +28,9 @@ public final class PrioritySwitchoverRule {
     this.masters = masters;
   }
 
-  /** Whether a member is preferred to a node with this priority. */
+  /** Whether an intact member is preferred to a node with this priority. */
   static boolean hasPreferred(Group g, int priority) {
-    return g.replicas.values().stream().anyMatch(r -> isPreferred(r, priority));
+    return g.replicas.values().stream().anyMatch(r -> isPreferred(r, priority) && !g.isDiverged(r));
   }
 
   private static boolean isPreferred(WatchedNode r, int priority) {
@@ -52,7 +52,7 @@ public final class PrioritySwitchoverRule {
     Optional<WatchedNode> next =
         masters
             .candidate(g, Optional.empty())
-            .filter(WatchedNode::takesWritesAsMaster)
+            .filter(r -> r.takesWritesAsMaster() && !g.isDiverged(r))
             .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
     if (stable && !s.paused && caughtUp && next.isPresent()) {
       g.term().endPreference();

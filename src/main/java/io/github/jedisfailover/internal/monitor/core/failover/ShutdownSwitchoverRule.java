@@ -40,7 +40,7 @@ public final class ShutdownSwitchoverRule {
             .filter(
                 r -> hasAllWrites(g, r) && r.takesWritesAsMaster() && !r.info().isShuttingDown())
             .filter(r -> masters.candidate(g, Optional.of(r.address())).isPresent())
-            .min(Comparator.comparingInt(r -> r.info().priority()))
+            .min(Comparator.comparing(g::isDiverged).thenComparingInt(r -> r.info().priority()))
             .map(WatchedNode::address);
     FailureTable.Replicas replicas = new FailureTable.Replicas(Set.of(), 0, next.isPresent());
     if (table.with(replicas).verdict() == FailureTable.Verdict.STOPPING) {

@@ -76,6 +76,7 @@ public record CoreView(
    *     are not counted
    * @param stateMissing whether this monitor started without state and may not know of an earlier
    *     failover yet
+   * @param diverged whether {@code current} rejected a replicated command while it was a replica
    */
   public record Master(
       Instance instance,
@@ -93,7 +94,8 @@ public record CoreView(
       List<NodeAddress> strangers,
       SyncReplicaReport copies,
       String copiesObstacle,
-      boolean stateMissing) {
+      boolean stateMissing,
+      boolean diverged) {
     public Master {
       strangers = List.copyOf(strangers);
       replicas = List.copyOf(replicas);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.message;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one INFO reply says, as far as Sentinel reads it.
@@ -45,9 +46,15 @@ public record InfoReport(
    * @param acknowledged the offset of each of {@code replicas}, or -1 if it is not online
    * @param clockMillis the server's wall clock; 0 if unknown
    * @param errorReplies {@code unexpected_error_replies}; 0 if unknown
+   * @param errors from a later query; {@code null} if there was none
    */
-  public record Signs(List<Long> acknowledged, long clockMillis, long errorReplies) {
+  public record Signs(
+      List<Long> acknowledged, long clockMillis, long errorReplies, @Nullable ErrorCounts errors) {
     public static final Signs NONE = new Signs(List.of(), 0, 0);
+
+    public Signs(List<Long> acknowledged, long clockMillis, long errorReplies) {
+      this(acknowledged, clockMillis, errorReplies, null);
+    }
 
     /** Returns -1 if the offset of the replica at this index is unknown. */
     public long acknowledgedBy(int index) {
@@ -69,6 +76,23 @@ public record InfoReport(
 
   /** The same reply, with other addresses for its master and its replicas. */
   public InfoReport withAddresses(NodeAddress upstream, List<NodeAddress> listed) {
+    return with(upstream, listed, signs);
+  }
+
+  /** The same reply, with the counters of a later query. */
+  public InfoReport withErrors(ErrorCounts errors) {
+    return with(
+        masterAddress,
+        replicas,
+        new Signs(signs.acknowledged(), signs.clockMillis(), signs.errorReplies(), errors));
+  }
+
+  /** Whether a failed command may be replicated: by a module, or as a script of Redis 6. */
+  public boolean replicatesFailures() {
+    return isRedis6() || NodeInfo.hasModules(raw);
+  }
+
+  private InfoReport with(NodeAddress upstream, List<NodeAddress> listed, Signs newSigns) {
     return new InfoReport(
         runId,
         master,
@@ -83,7 +107,7 @@ public record InfoReport(
         inFailover,
         raw,
         data,
-        signs);
+        newSigns);
   }
 
   /** Whether {@code CONFIG REWRITE} would add {@code loadmodule} lines to the server's file. */

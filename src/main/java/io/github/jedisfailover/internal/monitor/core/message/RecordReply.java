@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * @param epoch configuration epoch of the record; {@link #UNKNOWN_EPOCH} from earlier versions,
  *     which name at most the run id of an elected master
  * @param votes whether that monitor can vote now
- * @param diverged the replicas that have rejected a replicated command
+ * @param diverged the nodes that have rejected a replicated command
  */
 @NullMarked
 public record RecordReply(

@@ -205,7 +205,7 @@ public final class MasterRule {
       if (r.member()
           && state == MasterTable.Absent.NONE
           && ReplicaRule.whyLeftAlone(s, g, r).isEmpty()) {
-        members.add(r.status(record));
+        members.add(r.status(record).with(g.signs.get(r.address())));
       }
     }
     if (taken) {

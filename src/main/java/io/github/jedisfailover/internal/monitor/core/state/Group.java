@@ -339,4 +339,10 @@ public final class Group {
   public boolean isSetAside(WatchedNode node) {
     return node.isDetached() && record().has(node.runId(), GroupRecord.Role.REPLICA);
   }
+
+  /** Whether the node has rejected a replicated command. */
+  public boolean isDiverged(WatchedNode node) {
+    ReplicaSigns known = signs.get(node.address());
+    return known != null && known.isDiverged();
+  }
 }

@@ -10,16 +10,16 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
-import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Passes the {@code INFO} replies to each node's {@link ReplicaSigns}. The verdicts concern only
- * reads, and no failover depends on them.
+ * Passes the {@code INFO} replies to each node's {@link ReplicaSigns}. The verdicts direct reads
+ * and order the candidates, but never prevent a failover.
  */
 @NullMarked
 public final class AvoidRule {
@@ -31,24 +31,26 @@ public final class AvoidRule {
     this.aliases = aliases;
   }
 
-  /** Returns the verdicts about the replicas among these nodes. */
+  /** Returns the verdicts about these nodes. */
   public static Map<NodeAddress, AvoidReason> verdicts(CoreState s, Group g, List<NodeView> nodes) {
     Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
     for (NodeView node : nodes) {
       ReplicaSigns signs = g.signs.get(node.address());
-      AvoidReason reason = signs == null ? null : signs.verdict().orElse(null);
+      AvoidReason reason = signs == null ? null : signs.verdict(node.role()).orElse(null);
       // A leader's verdicts reach clients with other seeds, so each of them makes this exception.
       boolean wanted =
           reason == AvoidReason.HIDDEN && !s.elected && g.seeds.contains(node.address());
-      if (reason != null && node.role() == NodeRole.REPLICA && !wanted) {
+      if (reason != null && !wanted) {
         verdicts.put(node.address(), reason);
       }
     }
     return verdicts;
   }
 
-  /** Continues with the verdicts of the previous leader. */
-  public static void inherit(Group g, Map<NodeAddress, AvoidReason> verdicts) {
+  /** Continues with the verdicts of the previous leader, and the errors that it may have missed. */
+  public static void inherit(
+      Group g, Map<NodeAddress, AvoidReason> verdicts, Set<NodeAddress> suspects) {
+    suspects.forEach(node -> signs(g, node).suspect());
     verdicts.forEach((node, reason) -> signs(g, node).inherit(reason));
   }
 
@@ -83,12 +85,14 @@ public final class AvoidRule {
     }
     if (n != g.master()) {
       signs.compareClock(signs(g, g.master().address()));
+      signs.compareErrors(signs(g, g.master().address()), false);
       return;
     }
     g.signs.keySet().removeIf(address -> g.node(address) == null);
     Map<NodeAddress, Long> listed = acknowledged(g, reply.info());
     for (WatchedNode r : g.replicas.values()) {
       signs(g, r.address()).compareClock(signs);
+      signs(g, r.address()).compareErrors(signs, reply.number() != 0);
       readProgress(g, r, listed, reply.info().offset());
     }
   }

@@ -131,6 +131,11 @@ public final class Follower {
     return avoidance.verdicts();
   }
 
+  /** The replicas with new errors that only a leader can judge, by their recorded addresses. */
+  public Set<NodeAddress> suspects() {
+    return avoidance.suspects();
+  }
+
   /** Whether a leader is at work whose first heartbeat may name a replica that reads must avoid. */
   public boolean lacksVerdicts(Survey ended) {
     return last == null && !ended.isVacant() && SurveyAvoidance.mayMissVerdict(ended);

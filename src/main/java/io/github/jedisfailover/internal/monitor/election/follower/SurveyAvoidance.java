@@ -11,12 +11,15 @@ import io.github.jedisfailover.topology.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Continues the verdicts of the last heartbeat with this participant's own surveys, for the time
  * without a leader and for its own term. A survey shows a hidden replica and a wrong clock. Two
- * surveys also show an error that the previous leader had no time to see.
+ * surveys also show an error that the previous leader had no time to see. If it may be harmless,
+ * the next leader judges it.
  */
 @NullMarked
 final class SurveyAvoidance {
@@ -83,12 +86,20 @@ final class SurveyAvoidance {
     return verdicts;
   }
 
-  /** Adds the verdicts about its replicas to a topology that comes from a survey. */
+  Set<NodeAddress> suspects() {
+    return signs.keySet().stream()
+        .filter(node -> signs(node).isSuspected())
+        .collect(Collectors.toSet());
+  }
+
+  /** Adds the verdicts about its nodes to a topology that comes from a survey. */
   CoreAction.PublishTopology addTo(CoreAction.PublishTopology topology) {
-    Map<NodeAddress, AvoidReason> verdicts = verdicts();
-    verdicts
-        .keySet()
-        .retainAll(topology.snapshot().replicas().stream().map(NodeView::address).toList());
+    Map<NodeAddress, AvoidReason> verdicts = new HashMap<>();
+    for (NodeView node : topology.snapshot().nodes()) {
+      signs(node.address())
+          .verdict(node.role())
+          .ifPresent(why -> verdicts.put(node.address(), why));
+    }
     return new CoreAction.PublishTopology(
         topology.masterName(),
         topology.snapshot(),

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
@@ -113,8 +114,10 @@ public final class Leader implements LeaderLinks.Listener {
 
   /** Must be called before the first {@link #advance()}. */
   public void inherit(
-      ToLongFunction<ElectionRecord> masterSilence, Map<NodeAddress, AvoidReason> avoided) {
-    inbox.add(() -> core.inheritAvoided(name, avoided));
+      ToLongFunction<ElectionRecord> masterSilence,
+      Map<NodeAddress, AvoidReason> avoided,
+      Set<NodeAddress> suspects) {
+    inbox.add(() -> core.inheritAvoided(name, avoided, suspects));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {
       inbox.add(() -> core.inheritMasterSilence(name, millis));

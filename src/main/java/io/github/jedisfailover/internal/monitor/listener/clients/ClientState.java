@@ -91,6 +91,10 @@ public record ClientState(
     return name.startsWith(ProtocolText.OBSERVER_NAME);
   }
 
+  public boolean isCommandLine() {
+    return name.startsWith(ProtocolText.COMMAND_LINE_NAME);
+  }
+
   /**
    * Observers, other monitors and the command line need to know at once that there is no master.
    */

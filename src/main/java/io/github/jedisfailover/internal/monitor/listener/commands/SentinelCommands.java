@@ -60,7 +60,9 @@ final class SentinelCommands {
 
   private static Function<CoreView.Master, Reply> replicas(Request request) {
     Function<CoreView.Replica, Reply> reply =
-        isObserver(request) ? SentinelReplies::replicaForObserver : SentinelReplies::replica;
+        isObserver(request) || request.client().isCommandLine()
+            ? SentinelReplies::replicaForObserver
+            : SentinelReplies::replica;
     return master ->
         new Reply.Array(
             master.replicas().stream().filter(CoreView.Replica::announced).map(reply).toList());
@@ -112,6 +114,9 @@ final class SentinelCommands {
 
   private static Function<CoreView.Master, Reply> master(Request request) {
     Optional<String> trouble = request.server().diskTrouble();
+    if (request.client().isCommandLine()) {
+      return m -> SentinelReplies.masterForCommandLine(m, trouble);
+    }
     return isObserver(request)
         ? m -> SentinelReplies.masterForObserver(m, trouble)
         : m -> SentinelReplies.master(m, trouble);

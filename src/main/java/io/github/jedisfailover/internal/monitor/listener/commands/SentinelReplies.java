@@ -21,7 +21,7 @@ public final class SentinelReplies {
 
   /** With the run id of the process that may be used, empty while there is none, if we judge. */
   static Reply masterForObserver(CoreView.Master master, Optional<String> diskTrouble) {
-    Fields fields = fields(master, diskTrouble);
+    Fields fields = withVerdict(master, diskTrouble);
     if (master.process().judged()) {
       fields.add("usable-runid", String.join(",", master.process().runIds()));
     }
@@ -32,6 +32,19 @@ public final class SentinelReplies {
           "copies-when-uncertain", master.settings().promotesUncertain() ? "promote" : "wait");
     }
     return fields.reply();
+  }
+
+  static Reply masterForCommandLine(CoreView.Master master, Optional<String> diskTrouble) {
+    return withVerdict(master, diskTrouble).reply();
+  }
+
+  /** During a failover, the other fields still describe the former master. */
+  private static Fields withVerdict(CoreView.Master master, Optional<String> diskTrouble) {
+    Fields fields = fields(master, diskTrouble);
+    if (master.diverged() && master.current().equals(master.instance().address())) {
+      fields.add(AvoidReason.FIELD, AvoidReason.DIVERGED_MASTER.word());
+    }
+    return fields;
   }
 
   private static Fields fields(CoreView.Master master, Optional<String> diskTrouble) {

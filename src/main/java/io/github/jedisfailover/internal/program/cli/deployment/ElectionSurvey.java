@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -152,6 +153,11 @@ final class ElectionSurvey {
             settings.put(
                 AnnouncedSettings.DOWN_AFTER, AnnouncedSettings.time(r.downAfterMillis())));
     heartbeat.map(Heartbeat::settings).ifPresent(settings::putAll);
+    Map<NodeAddress, AvoidReason> verdicts = new LinkedHashMap<>();
+    heartbeat
+        .map(Heartbeat::topology)
+        .ifPresent(
+            t -> t.avoided().forEach((node, why) -> verdicts.put(located.current(node), why)));
     Optional<String> address = own.stream().flatMap(a -> a.leader().stream()).findFirst();
     boolean active = address.isPresent() || remarks.isPresent();
     boolean certain =
@@ -166,7 +172,8 @@ final class ElectionSurvey {
             address,
             remarks.orElse(Readiness.FULL).obstacles(),
             remarks.orElse(Readiness.FULL).limits(),
-            active ? settings : Map.of()),
+            active ? settings : Map.of(),
+            verdicts),
         participants(),
         isManaged() && !active, // A leader remains only beside outdated monitors.
         rejected.stream().distinct().toList());

@@ -7,6 +7,7 @@ import static io.github.jedisfailover.internal.monitor.core.TestNode.OUTSIDER;
 import static io.github.jedisfailover.internal.monitor.core.TestNode.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.TestNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
@@ -35,6 +36,34 @@ class PromotionRuleTest {
     assertThat(PromotionRule.isCandidate(replica(REPLICA_1).priority(0).status())).isFalse();
     assertThat(PromotionRule.isCandidate(replica(REPLICA_1).rejectingCommands().status()))
         .isFalse();
+  }
+
+  private static ReplicationStatus judged(TestNode node, AvoidReason verdict) {
+    ReplicaSigns signs = new ReplicaSigns();
+    signs.inherit(verdict);
+    return node.status().with(signs);
+  }
+
+  private static NodeAddress switchoverBesideDiverged(ReplicationStatus other) {
+    ReplicationStatus diverged = judged(replica(REPLICA_1).linked(), AvoidReason.DIVERGED);
+    return PromotionRule.switchoverChoice(
+            List.of(diverged, other), TestNode.acceptedMaster().status())
+        .orElseThrow()
+        .address();
+  }
+
+  @Test
+  void aSwitchoverPrefersAnIntactReplicaOnlyIfThatCanCatchUpAndSave() {
+    assertThat(
+            switchoverBesideDiverged(replica(REPLICA_2).linked().priority(200).offset(2).status()))
+        .isEqualTo(REPLICA_2);
+    assertThat(
+            List.of(
+                replica(REPLICA_2).linkDown(1).status(),
+                replica(REPLICA_2).linked().rejectingWrites().status(),
+                judged(replica(REPLICA_2).linked(), AvoidReason.STALLED)))
+        .map(PromotionRuleTest::switchoverBesideDiverged)
+        .containsOnly(REPLICA_1);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.monitor.core.Script;
 import io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
@@ -57,6 +58,17 @@ class QuorumPromotionRuleTest {
     s.give(SyncReplicaScripts.detached(REPLICA_2, process(REPLICA_2), data, priority));
     s.run(100);
 
+    assertThat(promoted()).containsExactly(wins ? REPLICA_2 : REPLICA_1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"500, true", "499, false"})
+  void anIntactReplicaWinsOnlyATie(long offset, boolean wins) {
+    s.signs = node -> new InfoReport.Signs(List.of(), 0, node.equals(REPLICA_1) ? 1 : 0);
+    s.info(REPLICA_1);
+    s.signs = node -> new InfoReport.Signs(List.of(), 0, node.equals(REPLICA_1) ? 2 : 0);
+    s.info(REPLICA_1);
+    answers(REPLICA_2, process(REPLICA_2), offset);
     assertThat(promoted()).containsExactly(wins ? REPLICA_2 : REPLICA_1);
   }
 

@@ -183,6 +183,16 @@ class SentinelSimulationTest {
         .checkFrom(100, n -> assertThat(handovers.get()).isGreaterThan(n * 5 / 2));
   }
 
+  /** In every fourth run, the second node gets the verdict that it has diverged. */
+  private static SimWorld withVerdicts(SimWorld world, long seed) {
+    world.nodes.keySet().stream()
+        .sorted()
+        .skip(1)
+        .limit(1)
+        .forEach(node -> world.nodes.get(node).reportsErrors = seed % 4 == 3);
+    return world;
+  }
+
   private static long handoversWithoutLoss(long seed) {
     SimWorld world = new SimWorld(seed);
     world.faults = false;
@@ -233,7 +243,7 @@ class SentinelSimulationTest {
 
   private static SimWorld run(long seed, boolean mixed, BiConsumer<SimWorld, Random> orders) {
     try {
-      return play(new SimWorld(seed, mixed), orders);
+      return play(withVerdicts(new SimWorld(seed, mixed), seed), orders);
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError(story(seed, mixed, orders), e);
     }
@@ -243,7 +253,7 @@ class SentinelSimulationTest {
   private static String story(long seed, boolean mixed, BiConsumer<SimWorld, Random> orders) {
     Story story = new Story();
     try {
-      play(new SimWorld(seed, mixed, story), orders);
+      play(withVerdicts(new SimWorld(seed, mixed, story), seed), orders);
       return "seed " + seed + " fails only once";
     } catch (AssertionError | RuntimeException e) {
       return "seed " + seed + ": " + e.getMessage() + "\n" + story;

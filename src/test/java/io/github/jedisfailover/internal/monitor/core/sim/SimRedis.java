@@ -58,6 +58,10 @@ final class SimRedis {
   boolean alive = true;
   int incarnation;
   String runId;
+
+  /** Whether it reports a rejected command every 7 s. Its data stay intact. */
+  boolean reportsErrors;
+
   long startedAt;
   long endedAt;
   long loadingUntil;
@@ -307,6 +311,6 @@ final class SimRedis {
         false,
         "",
         loading(now) ? new InfoReport.Data(data.id, 0, true) : data.info(startup(now)),
-        InfoReport.Signs.NONE);
+        new InfoReport.Signs(List.of(), 0, reportsErrors ? (now - startedAt) / 7_000 : 0));
   }
 }

@@ -163,8 +163,14 @@ class ElectionSimulationTest {
     return range;
   }
 
+  /** In every fourth run, some replicas get the verdict that they have diverged. */
+  private static RandomRun withVerdicts(RandomRun run, long seed) {
+    run.world().reportsErrors = seed % 4 == 3;
+    return run;
+  }
+
   private void play(Kind kind, long seed) {
-    RandomRun run = kind.run(seed, null);
+    RandomRun run = withVerdicts(kind.run(seed, null), seed);
     try {
       run.play();
     } catch (AssertionError | RuntimeException e) {
@@ -259,7 +265,7 @@ class ElectionSimulationTest {
   private static String trace(long seed, Kind kind) {
     StringBuilder trace = new StringBuilder();
     try {
-      kind.run(seed, trace).play();
+      withVerdicts(kind.run(seed, trace), seed).play();
     } catch (AssertionError | RuntimeException e) {
       trace.append(e.getMessage());
     }

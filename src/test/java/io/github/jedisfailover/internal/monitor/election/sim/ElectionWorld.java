@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 final class ElectionWorld {
   private static final int REPLICATION_MILLIS = 40;
 
+  /** Whether some replicas report rejected commands, which changes the order of the candidates. */
+  boolean reportsErrors;
+
   final SimClock clock;
   final Setup setup;
   final List<SimNode> nodes = new ArrayList<>();

@@ -273,7 +273,12 @@ final class SimNode extends Host {
         false,
         shutdownAt > clock.now ? "shutdown_in_milliseconds:" + (shutdownAt - clock.now) : "",
         isLoading() ? new InfoReport.Data(held.history(), 0, true) : held,
-        InfoReport.Signs.NONE);
+        new InfoReport.Signs(List.of(), 0, errors()));
+  }
+
+  /** A third of the processes report a rejected command every 7 s. Their data stay intact. */
+  private long errors() {
+    return world.reportsErrors && runId.hashCode() % 3 == 0 ? (clock.now - startedAt) / 7_000 : 0;
   }
 
   @Override

@@ -88,6 +88,7 @@ final class KnownServer implements ServerContext {
             List.of(),
             SyncReplicaReport.NONE,
             "",
+            false,
             false);
     return new CoreView(
         ID, 7, false, 0, true, List.of(master), GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
