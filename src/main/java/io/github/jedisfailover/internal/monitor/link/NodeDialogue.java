@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.link.RoleChange.Order;
+import io.github.jedisfailover.internal.monitor.wire.ErrorCountsReader;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -72,9 +73,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   public void carryOut(Connection connection, CoreAction action) {
     if (action instanceof CoreAction.AskInfo question) {
       InfoReport info =
-          errors.addTo(
-              info(connection),
-              sections -> Connections.ask(connection, called(Command.INFO), sections));
+          errors.addTo(info(connection), sections -> statistics(connection, sections));
       core.accept(new CoreInput.InfoRead(target, info, question.number()));
     } else if (action instanceof CoreAction.KillScript order) {
       Command what = order.function() ? Command.FUNCTION : Command.SCRIPT;
@@ -168,6 +167,16 @@ final class NodeDialogue implements CommandLink.Dialogue {
     } catch (JedisDataException e) {
       log.debug("[{}] {} rejects CONFIG GET {}: {}", owner, target.address(), name, e.getMessage());
       return false;
+    }
+  }
+
+  /** The permission is optional: without statistics, no error counts as harmless. */
+  private String statistics(Connection connection, String... sections) {
+    try {
+      return Connections.ask(connection, called(Command.INFO), sections);
+    } catch (JedisDataException e) {
+      log.debug("[{}] {} rejects INFO commandstats: {}", owner, target.address(), e.getMessage());
+      return "";
     }
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Reads a reply to {@code INFO} that has the sections {@code stats} and {@code commandstats}. */
 @NullMarked
-public final class ErrorCountsParser {
+final class ErrorCountsParser {
   private static final Set<String> SCRIPTS = Set.of("eval", "evalsha");
 
   /** Handshakes and permission checks fail routinely. */
@@ -20,7 +20,7 @@ public final class ErrorCountsParser {
   private ErrorCountsParser() {}
 
   /** Never fails. A module's commands are recognized by the dot in their names. */
-  public static ErrorCounts parse(NodeInfo info) {
+  static ErrorCounts parse(NodeInfo info) {
     long total = info.totalErrors().orElse(0);
     Map<String, Long> failed = new HashMap<>();
     for (NodeInfo.CommandErrors errors : info.commandErrors()) {

@@ -1,26 +1,25 @@
-package io.github.jedisfailover.internal.monitor.link;
+package io.github.jedisfailover.internal.monitor.wire;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.message.ErrorCounts;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
-import io.github.jedisfailover.internal.monitor.wire.ErrorCountsParser;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Adds one node's {@link ErrorCounts} to its {@code INFO} replies. It queries only a server that
  * can replicate failed commands, and only after a new error. Not thread-safe.
  */
 @NullMarked
-final class ErrorCountsReader {
+public final class ErrorCountsReader {
   private String readAt = "";
   private ErrorCounts counts = ErrorCounts.ZERO;
 
   /**
-   * @param query sends {@code INFO} with these sections
+   * @param query sends {@code INFO} with these sections, and returns an empty text if that is
+   *     rejected
    */
-  InfoReport addTo(InfoReport report, Function<String[], String> query) {
+  public InfoReport addTo(InfoReport report, Function<String[], String> query) {
     if (!report.replicatesFailures()) {
       return report;
     }
@@ -40,12 +39,9 @@ final class ErrorCountsReader {
   /** All counters must come from one reply, and Redis 6 accepts only one section. */
   private static ErrorCounts read(InfoReport report, Function<String[], String> query) {
     String sections = report.isRedis6() ? "all" : "stats commandstats";
-    ErrorCounts unexplained = ErrorCounts.unexplained(report.signs().errorReplies());
-    try {
-      NodeInfo reply = NodeInfo.parse(query.apply(sections.split(" ")));
-      return reply.unexpectedErrors().isPresent() ? ErrorCountsParser.parse(reply) : unexplained;
-    } catch (JedisDataException e) {
-      return unexplained;
-    }
+    NodeInfo reply = NodeInfo.parse(query.apply(sections.split(" ")));
+    return reply.unexpectedErrors().isPresent()
+        ? ErrorCountsParser.parse(reply)
+        : ErrorCounts.unexplained(report.signs().errorReplies());
   }
 }

@@ -1,15 +1,13 @@
-package io.github.jedisfailover.internal.monitor.link;
+package io.github.jedisfailover.internal.monitor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.ErrorCounts;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
-import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.exceptions.JedisAccessControlException;
 
 /** When a monitor reads the command statistics, and what it takes from them. */
 class ErrorCountsReaderTest {
@@ -56,12 +54,7 @@ class ErrorCountsReaderTest {
 
   @Test
   void aRejectedQueryExplainsNothing() {
-    InfoReport info =
-        reader.addTo(
-            info("8.0.0", "bf", 1),
-            sections -> {
-              throw new JedisAccessControlException("NOPERM");
-            });
+    InfoReport info = reader.addTo(info("8.0.0", "bf", 1), sections -> "");
     assertThat(info.signs().errors()).isEqualTo(ErrorCounts.unexplained(1));
   }
 }
