@@ -15,7 +15,17 @@ final class ErrorCountsParser {
 
   /** Handshakes and permission checks fail routinely. */
   private static final Set<String> NEVER_REPLICATED =
-      Set.of("acl", "auth", "client", "command", "config", "hello", "info", "subscribe");
+      Set.of(
+          "acl",
+          "auth",
+          "client",
+          "command",
+          "config",
+          "hello",
+          "info",
+          "replicaof",
+          "slaveof",
+          "subscribe");
 
   private ErrorCountsParser() {}
 
@@ -23,8 +33,12 @@ final class ErrorCountsParser {
   static ErrorCounts parse(NodeInfo info) {
     long total = info.totalErrors().orElse(0);
     Map<String, Long> failed = new HashMap<>();
+    long probes = 0;
+    long transactions = 0;
     for (NodeInfo.CommandErrors errors : info.commandErrors()) {
       String name = errors.command().toLowerCase(Locale.ROOT);
+      probes += "slaveof".equals(name) ? errors.rejected() : 0;
+      transactions += "exec".equals(name) ? errors.failed() : 0;
       if (NEVER_REPLICATED.contains(name.replaceFirst("\\|.*", ""))) {
         total -= errors.failed() + errors.rejected();
       } else if (errors.failed() > 0 && SCRIPTS.contains(name)) {
@@ -34,6 +48,9 @@ final class ErrorCountsParser {
         failed.put(name, errors.failed());
       }
     }
+    // Each permission check has one failed EXEC and one rejected SLAVEOF. Any other failed EXEC
+    // may only repeat the error of its last command.
+    total -= Math.min(probes, transactions);
     return new ErrorCounts(info.unexpectedErrors().orElse(0), total, failed);
   }
 }

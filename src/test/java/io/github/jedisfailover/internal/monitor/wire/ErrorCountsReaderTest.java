@@ -13,12 +13,13 @@ import org.junit.jupiter.api.Test;
 class ErrorCountsReaderTest {
   private static final String STATISTICS =
       """
-      total_error_replies:9
+      total_error_replies:12
       unexpected_error_replies:2
       cmdstat_BF.ADD:calls=5,usec=1,usec_per_call=0.2,rejected_calls=1,failed_calls=2
       cmdstat_eval:calls=1,usec=1,usec_per_call=1,rejected_calls=0,failed_calls=1
       cmdstat_evalsha:calls=1,usec=1,usec_per_call=1,rejected_calls=0,failed_calls=1
-      cmdstat_exec:calls=1,usec=1,usec_per_call=1,rejected_calls=0,failed_calls=1
+      cmdstat_exec:calls=2,usec=1,usec_per_call=1,rejected_calls=0,failed_calls=2
+      cmdstat_slaveof:calls=1,usec=1,usec_per_call=1,rejected_calls=1,failed_calls=1
       cmdstat_config|get:calls=1,usec=1,usec_per_call=1,rejected_calls=2,failed_calls=1
       """;
 
