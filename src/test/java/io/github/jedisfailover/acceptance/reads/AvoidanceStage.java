@@ -32,10 +32,18 @@ import redis.clients.jedis.Jedis;
 final class AvoidanceStage implements AutoCloseable {
   private static final String AVOIDED = "serves reads only if no other node can";
 
-  final RedisServers servers = RedisServers.open();
+  final RedisServers servers;
   final List<RedisFailoverClient> clients = new ArrayList<>();
   private final LogLines log = LogLines.from(Level.INFO);
   private @Nullable LocalMonitors voters;
+
+  AvoidanceStage() {
+    this(RedisServers.open());
+  }
+
+  AvoidanceStage(RedisServers servers) {
+    this.servers = servers;
+  }
 
   /** Starts a server on its own address, so that a partition can select it. */
   RedisNode server(int number, String... arguments) {

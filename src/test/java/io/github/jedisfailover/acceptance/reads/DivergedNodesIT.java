@@ -1,9 +1,7 @@
 package io.github.jedisfailover.acceptance.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ElectionMode;
@@ -12,12 +10,10 @@ import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -64,31 +60,6 @@ class DivergedNodesIT {
     awaitShown("master-diverged", "diverged-master");
     diverged.command("CONFIG", "RESETSTAT");
     await().until(() -> health().stream().allMatch(report -> report.status() == HealthStatus.UP));
-  }
-
-  /** The later verdict about the other replica shows that the counters have been read. */
-  @Test
-  void aScriptThatAlsoFailsAtTheMasterIsHarmless() {
-    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
-    RedisNode master = group.master();
-    assumeTrue(master.info("server").get("redis_version").startsWith("6."), "needs Redis 6");
-    master.command("CONFIG", "SET", "lua-replicate-commands", "no");
-    stage.start(ElectionMode.NODES, group, 2);
-    RedisFailoverClient client = stage.clients.get(0);
-    assertThatThrownBy(
-            () -> client.eval("redis.call('incr', 'n') return redis.error_reply('LIMIT')"))
-        .hasMessageContaining("LIMIT");
-    client.flushDB();
-
-    stage.awaitFault(group.nodes().get(2).address(), "rejected a replicated command");
-    RedisNode intact = group.nodes().get(1);
-    assertThat(intact.info("stats")).containsEntry("unexpected_error_replies", "1");
-    await()
-        .during(Duration.ofSeconds(3))
-        .until(
-            () ->
-                AvoidanceStage.share(client, intact.address()) > 0
-                    && client.health().reasons().size() == 1);
   }
 
   private static void assertMasterWarning(HealthReport report, RedisNode master) {

@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.monitor.core.failover.ShutdownSwitchover
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.MonitorCore;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -54,7 +55,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The Sentinel state machine: inputs and the time go in, actions come out. It reacts to each input
@@ -209,11 +209,17 @@ public final class SentinelCore implements MonitorCore {
 
   /** Tells an elected monitor which replicas the reads have avoided under its predecessors. */
   public void inheritAvoided(
-      String master, Map<NodeAddress, AvoidReason> avoided, Set<NodeAddress> suspects) {
+      String master, Map<NodeAddress, AvoidReason> avoided, Map<NodeAddress, JudgedErrors> judged) {
     Group g = s.groups.get(master);
     if (g != null) {
-      AvoidRule.inherit(g, avoided, suspects);
+      AvoidRule.inherit(g, avoided, judged);
     }
+  }
+
+  /** Returns the error counters from which an elected monitor's successor continues. */
+  public Map<NodeAddress, JudgedErrors> judgedErrors(String master) {
+    Group g = s.groups.get(master);
+    return g == null ? Map.of() : AvoidRule.judgedErrors(g);
   }
 
   private SentinelCore(CoreState state, List<NodeAddress> voters) {

@@ -273,7 +273,7 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
-      leader.inherit(follower::masterSilence, follower.avoided(), follower.suspects());
+      leader.inherit(follower::masterSilence, follower.avoided(), follower.judgedErrors());
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;

@@ -2,10 +2,12 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 
 import io.github.jedisfailover.internal.monitor.core.message.ErrorCounts;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +33,10 @@ final class Divergence {
 
   private long count;
   private boolean diverged;
-  private boolean suspected;
   private boolean intact;
+
+  /** Whether the server can replicate a command that has failed. */
+  private boolean replicatesFailures;
 
   /** How many more replies of the master may explain the errors after {@link #judged}. */
   private int awaited;
@@ -50,11 +54,6 @@ final class Divergence {
     return diverged;
   }
 
-  /** Whether it has new errors, but no reply has shown their commands. */
-  boolean isSuspected() {
-    return suspected;
-  }
-
   /** Whether its counter was seen at 0 or was reset, and no verdict has followed. */
   boolean isIntact() {
     return intact && !diverged;
@@ -64,9 +63,24 @@ final class Divergence {
     diverged = true;
   }
 
-  /** Lets the next reply judge all errors since the last reset. */
-  void suspect() {
-    suspected = true;
+  /** Continues where a leader has stopped. If the leader has seen a reset, the verdict ends. */
+  void inherit(JudgedErrors next) {
+    long errors = next.counts().replicated();
+    Reading before = ofProcess(judged, next.runId());
+    diverged &= errors > 0 && (before == null || errors >= before.counts().replicated());
+    judged = new Reading(next.runId(), -1, false, next.counts());
+    count = errors;
+    replicatesFailures = true;
+  }
+
+  /** Is empty for a master, and for a server whose every error is a divergence. */
+  Optional<JudgedErrors> judged() {
+    return Optional.ofNullable(replicatesFailures ? judged : null)
+        .map(reading -> new JudgedErrors(reading.runId(), reading.counts()));
+  }
+
+  private static @Nullable Reading ofProcess(@Nullable Reading reading, String runId) {
+    return reading != null && reading.runId().equals(runId) ? reading : null;
   }
 
   void read(InfoReport info) {
@@ -78,14 +92,14 @@ final class Divergence {
             info.offset(),
             info.isRedis6(),
             counts == null ? ErrorCounts.unexplained(errors) : counts);
-    boolean complete = counts != null || !info.replicatesFailures();
+    replicatesFailures = info.replicatesFailures();
+    boolean complete = counts != null || !replicatesFailures;
     if (complete) {
       noteFailures(now);
     }
-    Reading before = judged != null && judged.runId().equals(now.runId()) ? judged : null;
+    Reading before = ofProcess(judged, now.runId());
     if (errors == 0 || before != null && errors < count) {
       diverged = false;
-      suspected = false;
       intact = true;
       awaited = 0;
       before = before == null || before.counts().replicated() == 0 ? before : before.atReset();
@@ -95,16 +109,16 @@ final class Divergence {
     count = errors;
     if (info.master() || info.data().loading()) {
       diverged |= awaited > 0; // The former master can no longer explain them.
-      suspected &= !info.master();
       awaited = 0;
       judged = null;
     } else if (complete) {
-      judge(before == null && suspected ? now.atReset() : before, now);
-    } else if (before == null) {
-      judged = suspected ? null : now;
-    } else {
+      judge(before, now);
+    } else if (before != null) {
       judged = before;
-      suspected |= errors != before.counts().replicated();
+    } else {
+      // A demoted master continues from its last reading that has shown the commands.
+      Reading last = ofProcess(latest, now.runId());
+      judged = last != null && last.counts().replicated() == errors ? last : null;
     }
   }
 
@@ -131,7 +145,6 @@ final class Divergence {
   }
 
   private void judge(@Nullable Reading before, Reading now) {
-    suspected = false;
     ErrorCounts growth = before == null ? ErrorCounts.ZERO : now.counts().since(before.counts());
     boolean grown = before != null && before.counts().replicated() != count && count > 0;
     if (grown && HarmlessErrorRule.explains(growth, growth.failed(), now.redis6())) {

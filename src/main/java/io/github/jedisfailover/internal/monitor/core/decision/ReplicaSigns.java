@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.topology.NodeRole;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -75,14 +76,9 @@ public final class ReplicaSigns {
     return divergence.isDiverged();
   }
 
-  /** Whether it has new errors, but no reply has shown their commands. */
-  public boolean isSuspected() {
-    return divergence.isSuspected();
-  }
-
-  /** Continues with errors that another reader of its replies could not judge. */
-  public void suspect() {
-    divergence.suspect();
+  /** Returns what the next leader needs to tell new errors from those that were harmless. */
+  public Optional<JudgedErrors> judgedErrors() {
+    return divergence.judged();
   }
 
   /**
@@ -92,6 +88,11 @@ public final class ReplicaSigns {
    */
   public void compareErrors(ReplicaSigns master, boolean replied) {
     divergence.compare(master.divergence, replied);
+  }
+
+  /** Continues with a leader's counters. Its verdict must be inherited afterwards. */
+  public void inherit(JudgedErrors judged) {
+    divergence.inherit(judged);
   }
 
   /** Continues with a verdict that another monitor has reached. */

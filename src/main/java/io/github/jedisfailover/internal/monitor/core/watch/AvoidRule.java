@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -14,7 +15,6 @@ import io.github.jedisfailover.topology.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,10 +47,17 @@ public final class AvoidRule {
     return verdicts;
   }
 
-  /** Continues with the verdicts of the previous leader, and the errors that it may have missed. */
+  /** Returns the counters from which the next leader continues. */
+  public static Map<NodeAddress, JudgedErrors> judgedErrors(Group g) {
+    Map<NodeAddress, JudgedErrors> judged = new HashMap<>();
+    g.signs.forEach((node, signs) -> signs.judgedErrors().ifPresent(j -> judged.put(node, j)));
+    return judged;
+  }
+
+  /** Continues with the verdicts and the counters of the previous leader. */
   public static void inherit(
-      Group g, Map<NodeAddress, AvoidReason> verdicts, Set<NodeAddress> suspects) {
-    suspects.forEach(node -> signs(g, node).suspect());
+      Group g, Map<NodeAddress, AvoidReason> verdicts, Map<NodeAddress, JudgedErrors> judged) {
+    judged.forEach((node, counters) -> signs(g, node).inherit(counters));
     verdicts.forEach((node, reason) -> signs(g, node).inherit(reason));
   }
 

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.managers.ManagerCheck;
@@ -131,9 +132,9 @@ public final class Follower {
     return avoidance.verdicts();
   }
 
-  /** The replicas with new errors that only a leader can judge, by their recorded addresses. */
-  public Set<NodeAddress> suspects() {
-    return avoidance.suspects();
+  /** The counters up to which the last leader has judged the errors of the replicas. */
+  public Map<NodeAddress, JudgedErrors> judgedErrors() {
+    return avoidance.judgedErrors();
   }
 
   /** Whether a leader is at work whose first heartbeat may name a replica that reads must avoid. */
@@ -291,7 +292,7 @@ public final class Follower {
     surveyAt = context.now() + PATIENCE_MILLIS + spread();
     CoreAction.PublishTopology topology = heartbeat.topology();
     if (topology != null) {
-      avoidance.heard(topology, context.now());
+      avoidance.heard(topology, heartbeat.judgedErrors(), context.now());
       publish(topology);
     }
     subscriptions.replaceSilent(heartbeat.record());

@@ -5,21 +5,20 @@ import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Continues the verdicts of the last heartbeat with this participant's own surveys, for the time
  * without a leader and for its own term. A survey shows a hidden replica and a wrong clock. Two
  * surveys also show an error that the previous leader had no time to see. If it may be harmless,
- * the next leader judges it.
+ * the next leader judges it, from the counters of the last heartbeat.
  */
 @NullMarked
 final class SurveyAvoidance {
@@ -30,6 +29,7 @@ final class SurveyAvoidance {
   private static final long SUSPECT_LAG_SECONDS = 3;
 
   private final Map<NodeAddress, ReplicaSigns> signs = new HashMap<>();
+  private Map<NodeAddress, JudgedErrors> judged = Map.of();
   private long heardAt;
 
   /** Whether a leader may have a verdict that one survey cannot reach. */
@@ -45,8 +45,11 @@ final class SurveyAvoidance {
   }
 
   /** A leader's verdicts replace all others, except that it may not know of an error. */
-  void heard(CoreAction.PublishTopology topology, long now) {
+  void heard(
+      CoreAction.PublishTopology topology, Map<NodeAddress, JudgedErrors> counters, long now) {
     heardAt = now;
+    judged = counters;
+    counters.forEach((node, errors) -> signs(node).inherit(errors));
     for (ReplicaSigns known : signs.values()) {
       known.forget(AvoidReason.STALLED);
       known.forget(AvoidReason.WRONG_CLOCK);
@@ -86,10 +89,8 @@ final class SurveyAvoidance {
     return verdicts;
   }
 
-  Set<NodeAddress> suspects() {
-    return signs.keySet().stream()
-        .filter(node -> signs(node).isSuspected())
-        .collect(Collectors.toSet());
+  Map<NodeAddress, JudgedErrors> judgedErrors() {
+    return judged;
   }
 
   /** Adds the verdicts about its nodes to a topology that comes from a survey. */

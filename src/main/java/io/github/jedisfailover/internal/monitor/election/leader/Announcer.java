@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.leader;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
@@ -33,6 +34,7 @@ final class Announcer {
   private final Context context;
 
   private final Consumer<Heartbeat> own;
+  private final Supplier<Map<NodeAddress, JudgedErrors>> judged;
   private final Map<String, String> settings;
   private final Set<NodeAddress> unexamined = new HashSet<>();
   private CoreAction.@Nullable PublishTopology topology;
@@ -46,9 +48,13 @@ final class Announcer {
   private long number;
   private long participants = 1;
 
-  Announcer(Context context, ElectionRecord first, Consumer<Heartbeat> own) {
+  Announcer(
+      Context context,
+      ElectionRecord first,
+      Consumer<Heartbeat> own,
+      Supplier<Map<NodeAddress, JudgedErrors>> judged) {
     this.context = context;
-
+    this.judged = judged;
     this.own = own;
     // Only the command line forces a master, and it may not know the clients' settings.
     settings = context.awaitsSettle() ? Map.of() : AnnouncedSettings.of(context.settings());
@@ -168,7 +174,8 @@ final class Announcer {
               readiness,
               provisional,
               silentMillis,
-              settings);
+              settings,
+              judged.get());
       own.accept(heartbeat);
       if (!periodic && current != null && isLost(current)) {
         // The followers need not replace their routes for a failover that usually ends by then.

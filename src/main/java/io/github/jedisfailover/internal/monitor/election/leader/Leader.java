@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.NullMarked;
@@ -84,7 +84,7 @@ public final class Leader implements LeaderLinks.Listener {
     tickedAt = context.now();
     history = new HistoryKeeper(context.author());
     links = new LeaderLinks(context, rank, first, elected, history, this);
-    announcer = new Announcer(context, first, own);
+    announcer = new Announcer(context, first, own, this::judgedErrors);
     labels = new NodeLabels(context, links);
     context.routes().use(first);
     commits = new Commits(labels.first(first), links, labels::fit);
@@ -116,8 +116,8 @@ public final class Leader implements LeaderLinks.Listener {
   public void inherit(
       ToLongFunction<ElectionRecord> masterSilence,
       Map<NodeAddress, AvoidReason> avoided,
-      Set<NodeAddress> suspects) {
-    inbox.add(() -> core.inheritAvoided(name, avoided, suspects));
+      Map<NodeAddress, JudgedErrors> judged) {
+    inbox.add(() -> core.inheritAvoided(name, avoided, judged));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {
       inbox.add(() -> core.inheritMasterSilence(name, millis));
@@ -363,6 +363,10 @@ public final class Leader implements LeaderLinks.Listener {
   private void yieldLead(String reason) {
     yields = true;
     resign(reason);
+  }
+
+  private Map<NodeAddress, JudgedErrors> judgedErrors() {
+    return core.judgedErrors(name);
   }
 
   private void announce() {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     reported
  * @param silentMillis how long the master has not answered the leader
  * @param settings the leader's {@link AnnouncedSettings}; empty if it announces none
+ * @param judgedErrors for the replicas that can have harmless errors
  */
 @NullMarked
 public record Heartbeat(
@@ -40,7 +43,8 @@ public record Heartbeat(
     Readiness readiness,
     boolean provisional,
     long silentMillis,
-    Map<String, String> settings) {
+    Map<String, String> settings,
+    Map<NodeAddress, JudgedErrors> judgedErrors) {
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
@@ -81,6 +85,8 @@ public record Heartbeat(
       }
       topology.avoided().forEach((node, why) -> lines.add("avoid " + node + " " + why.word()));
     }
+    new TreeMap<>(judgedErrors)
+        .forEach((node, judged) -> lines.add("judged " + JudgedErrorsText.text(node, judged)));
     lines.replaceAll(line -> line.replace('\n', ' '));
     return String.join("\n", lines);
   }
@@ -106,7 +112,8 @@ public record Heartbeat(
               new Readiness(lines.all("obstacle"), lines.all("limit"), List.of()),
               lines.all("readiness").contains("provisional"),
               lines.all("silent").isEmpty() ? 0 : lines.number("silent", 0),
-              AnnouncedSettings.parse(lines.words("settings"))));
+              AnnouncedSettings.parse(lines.words("settings")),
+              JudgedErrorsText.parse(lines.all("judged"))));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -159,19 +159,60 @@ class DivergenceTest {
     assertThat(replica.isDiverged()).isTrue();
   }
 
+  private Divergence successor() {
+    Divergence next = new Divergence();
+    replica.judged().ifPresent(next::inherit);
+    return next;
+  }
+
+  private InfoReport replicaWith(long errors, long failed) {
+    return info("slave", process, errors)
+        .withErrors(new ErrorCounts(errors, errors, Map.of(ADD, failed)));
+  }
+
+  @Test
+  void theNextLeaderNeedsNoMasterForAnErrorThatWasHarmless() {
+    replicaHas(1, 1, Map.of(ADD, 1L));
+    masterKeeps(Map.of(ADD, 1L));
+
+    Divergence next = successor();
+    next.read(replicaWith(1, 1));
+    next.read(info("master", process, 1));
+    assertThat(next.isDiverged()).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aLeaderJudgesWhatASurveyCouldOnlySuspect(boolean harmless) {
-    Divergence surveyed = new Divergence();
-    surveyed.read(info("slave", "b", 0));
-    surveyed.read(info("slave", "b", 1));
-    assertThat(surveyed.isDiverged()).isFalse();
-    assertThat(surveyed.isSuspected()).isTrue();
+  void theNextLeaderJudgesOnlyTheErrorsThatItsPredecessorHasMissed(boolean harmless) {
+    replicaHas(0, 1, Map.of(ADD, 1L)); // It failed while the node was the master.
 
-    process = "b";
-    replica.suspect();
-    replicaHas(1, 1, harmless ? Map.of(ADD, 1L) : Map.of());
-    masterKeeps(Map.of(ADD, 1L));
-    assertThat(replica.isDiverged()).isEqualTo(!harmless);
+    Divergence next = successor();
+    next.read(replicaWith(1, harmless ? 2 : 1));
+    masterHas(Map.of(ADD, 2L));
+    next.compare(master, true);
+    assertThat(next.isDiverged()).isEqualTo(!harmless);
+  }
+
+  @Test
+  void aFollowerEndsItsVerdictOnlyWhenTheLeaderHasSeenAReset() {
+    replicaHas(3, 3, Map.of());
+    Divergence follower = new Divergence();
+    follower.inherit();
+    replica.judged().ifPresent(follower::inherit);
+    assertThat(follower.isDiverged()).isTrue();
+
+    replicaHas(1, 1, Map.of(ADD, 1L));
+    replica.judged().ifPresent(follower::inherit);
+    follower.read(info("slave", process, 4));
+    assertThat(follower.isDiverged()).isFalse();
+  }
+
+  @Test
+  void aDemotedMastersOwnFailuresExplainNothing() {
+    Divergence demoted = new Divergence();
+    demoted.read(info("master", process, 0).withErrors(new ErrorCounts(0, 1, Map.of(ADD, 1L))));
+    demoted.read(info("slave", process, 0));
+    demoted.read(info("slave", process, 1).withErrors(new ErrorCounts(1, 2, Map.of(ADD, 1L))));
+    assertThat(demoted.isDiverged()).isTrue();
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.ErrorCounts;
+import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -44,7 +46,20 @@ class HeartbeatFuzzTest {
         RandomRecords.counter(random),
         random.nextBoolean()
             ? Map.of()
-            : AnnouncedSettings.of(new MasterSettings("g", 1, random.nextInt(5_000), 9_000, 2)));
+            : AnnouncedSettings.of(new MasterSettings("g", 1, random.nextInt(5_000), 9_000, 2)),
+        judged(record, random));
+  }
+
+  private static Map<NodeAddress, JudgedErrors> judged(ElectionRecord record, Random random) {
+    Map<String, Long> failed =
+        random.nextBoolean()
+            ? Map.of()
+            : Map.of("bf.add", RandomRecords.counter(random), "eval", 1L);
+    ErrorCounts counts =
+        new ErrorCounts(RandomRecords.counter(random), RandomRecords.counter(random), failed);
+    return random.nextBoolean()
+        ? Map.of()
+        : Map.of(record.master(), new JudgedErrors(RandomRecords.id(random), counts));
   }
 
   private static CoreAction.PublishTopology topology(ElectionRecord record, Random random) {
@@ -78,6 +93,13 @@ class HeartbeatFuzzTest {
     Heartbeat heartbeat = any(new Random(1));
     assertThat(heartbeat.topology()).isNotNull();
     assertThat(Heartbeat.parse(heartbeat.text() + "\navoid 10.0.0.9:6379 other"))
+        .contains(heartbeat);
+  }
+
+  @Test
+  void malformedCountersAreSkipped() {
+    Heartbeat heartbeat = any(new Random(1));
+    assertThat(Heartbeat.parse(heartbeat.text() + "\njudged 10.0.0.9:6379 id 1 1 a b.c 1 2"))
         .contains(heartbeat);
   }
 
@@ -125,7 +147,8 @@ class HeartbeatFuzzTest {
     Readiness readiness =
         new Readiness(List.of("a server's error\nprocess false"), List.of(), List.of());
     Heartbeat heartbeat =
-        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0, Map.of());
+        new Heartbeat(
+            RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0, Map.of(), Map.of());
     assertThat(Heartbeat.parse(heartbeat.text()).orElseThrow().topology()).isNull();
   }
 }

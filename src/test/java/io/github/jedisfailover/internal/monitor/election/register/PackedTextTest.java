@@ -21,7 +21,15 @@ class PackedTextTest {
   private static final ElectionRecord RECORD = RandomRecords.any(new Random(1));
   private static final Heartbeat HEARTBEAT =
       new Heartbeat(
-          RECORD, 1, 1, null, new Readiness(List.of(), List.of(), List.of()), false, 0, Map.of());
+          RECORD,
+          1,
+          1,
+          null,
+          new Readiness(List.of(), List.of(), List.of()),
+          false,
+          0,
+          Map.of(),
+          Map.of());
 
   @Test
   void aHeartbeatWithAChangeThatAdler32MissesIsRejected() throws IOException {

@@ -37,8 +37,11 @@ class ElectionQuestionsIT {
                 () ->
                     isReceived(
                         node,
-                        new Heartbeat(record, 1, 1, null, Readiness.FULL, true, 0, Map.of())));
-        assertThat(isReceived(node, new Heartbeat(record, 2, 1, null, problem, false, 0, Map.of())))
+                        new Heartbeat(
+                            record, 1, 1, null, Readiness.FULL, true, 0, Map.of(), Map.of())));
+        assertThat(
+                isReceived(
+                    node, new Heartbeat(record, 2, 1, null, problem, false, 0, Map.of(), Map.of())))
             .isTrue();
 
         assertThat(answer.get().map(Heartbeat::readiness)).contains(problem);
