@@ -19,6 +19,7 @@ import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ class AnnouncerTest implements LeaderLinks.Listener {
     ElectionRecord record =
         new ElectionRecord(
             "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false);
-    Announcer announcer = new Announcer(context, record, heartbeat -> {});
+    Announcer announcer = new Announcer(context, record, heartbeat -> {}, Map::of);
     LeaderLinks links =
         new LeaderLinks(context, "0", record, List.of(), new HistoryKeeper(Author.NONE), this);
     announcer.change(
