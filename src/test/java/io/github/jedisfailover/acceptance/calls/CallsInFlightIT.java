@@ -83,11 +83,23 @@ class CallsInFlightIT {
 
   @Test
   void aMultiplexedCommandCounts() throws Exception {
-    await().until(() -> client.incr("n") > 0 && client.dump().contains("writes in flight"));
-    node.command("CLIENT", "PAUSE", "600000", "WRITE");
-    callers.submit(() -> client.incr("n"));
-    await().until(() -> client.dump().contains("1 writes in flight"));
+    await().until(this::pauseMultiplexedWrite);
     assertWaitsUntil(() -> node.command("CLIENT", "UNPAUSE"));
+  }
+
+  /**
+   * Returns false if the write used the pool, as it does while the connection opens or is checked.
+   */
+  private boolean pauseMultiplexedWrite() throws Exception {
+    node.command("CLIENT", "PAUSE", "600000", "WRITE");
+    Future<Long> write = callers.submit(() -> client.incr("n"));
+    await().until(() -> node.info("clients").get("blocked_clients").equals("1"));
+    if (client.dump().contains("1 writes in flight")) {
+      return true;
+    }
+    node.command("CLIENT", "UNPAUSE");
+    Waits.resultOf(write);
+    return false;
   }
 
   @Test
