@@ -24,6 +24,12 @@ record AppChannels(List<String> patterns) {
           pattern);
       GroupPlan.require(
           !pattern.startsWith("&"), "--channels must have patterns without a leading &", pattern);
+      // The option is split at every comma, also inside brackets.
+      String unescaped = pattern.replaceAll("\\\\.", "");
+      GroupPlan.require(
+          unescaped.lastIndexOf('[') <= unescaped.lastIndexOf(']'),
+          "--channels must have patterns with closed brackets. Write ? for a comma",
+          pattern);
       for (String channel : ElectionChannels.ALL) {
         GroupPlan.require(
             !Glob.matches(pattern, channel),

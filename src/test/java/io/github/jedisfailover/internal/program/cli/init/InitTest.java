@@ -162,6 +162,7 @@ class InitTest {
           --name=a -n=a,b,c --channels=*:1[0-9]      | channel __jedis_failover__:copies:10
           --name=a -n=a,b,c --channels=\\__*          | the monitors' channel
           --name=a -n=a,b,c --channels=[^\\Z-a]*      | the monitors' channel
+          --name=a -n=a,b,c --channels=sales:[^,]*   | Write ? for a comma
           --name=a -n=a,b,c --channels=&sales        | without a leading &
           --name=shop -n=a,b,c --channels=sales --users=samples/production/users.acl | Add &sales
           --existing --channels=sales         | accepts only
