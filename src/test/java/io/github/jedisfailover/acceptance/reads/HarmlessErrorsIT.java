@@ -43,7 +43,7 @@ class HarmlessErrorsIT {
         .hasMessageContaining("LIMIT");
     leader.flushDB();
 
-    awaitJudgedError(intact);
+    awaitJudgedErrors(intact, 1);
     stage.awaitFault(group.nodes().get(2).address(), "rejected a replicated command");
     assertThat(AvoidanceStage.share(leader, intact.address())).isPositive();
     assertThat(leader.health().reasons()).hasSize(1);
@@ -60,8 +60,29 @@ class HarmlessErrorsIT {
                     .noneMatch(reason -> reason.startsWith("Master " + intact.address())));
   }
 
-  /** Returns when a heartbeat shows that the leader has judged the replica's error. */
-  private static void awaitJudgedError(RedisNode replica) {
+  @Test
+  void theNextLeaderFindsAnErrorThatItsPredecessorCouldNotSee() {
+    RedisGroup group = stage.group("--rename-command", "FLUSHDB", "");
+    RedisNode diverged = group.nodes().get(2);
+    stage.start(ElectionMode.NODES, group, 2);
+    RedisFailoverClient leader = stage.clients.get(0);
+    stage.electing("successor", Map.of(), group.addresses());
+    awaitJudgedErrors(diverged, 0);
+
+    leader.set("page", "old"); // Redis 6.2 does not replicate the flush of an empty database.
+    diverged.command("ACL", "SETUSER", "default", "-info");
+    leader.flushDB();
+    group.master().command("SET", "after", "flush");
+    await().until(() -> diverged.command("GET", "after") != null);
+    stage.clients.remove(leader);
+    leader.close();
+    diverged.command("ACL", "SETUSER", "default", "+info");
+
+    stage.awaitFault(diverged.address(), "rejected a replicated command");
+  }
+
+  /** Returns when a heartbeat shows that the leader has judged this many errors of the replica. */
+  private static void awaitJudgedErrors(RedisNode replica, long errors) {
     try (Jedis direct = new Jedis(replica.address().host(), replica.address().port())) {
       direct.subscribe(
           new JedisPubSub() {
@@ -69,7 +90,7 @@ class HarmlessErrorsIT {
             public void onMessage(String channel, String message) {
               Heartbeat.parse(message)
                   .map(heartbeat -> heartbeat.judgedErrors().get(replica.address()))
-                  .filter(judged -> judged.counts().replicated() == 1)
+                  .filter(judged -> judged.counts().replicated() == errors)
                   .ifPresent(judged -> unsubscribe());
             }
           },
