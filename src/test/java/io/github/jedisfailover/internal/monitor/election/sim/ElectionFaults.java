@@ -24,9 +24,6 @@ final class ElectionFaults {
   private final SimClock clock;
   private final Moves moves;
 
-  /** Processes that still run although their name has moved. */
-  private final List<SimNode> abandoned = new ArrayList<>();
-
   /** Whether crashes may go beyond the protocol's assumption. */
   private final boolean reckless;
 
@@ -311,7 +308,7 @@ final class ElectionFaults {
     if (node.alive && !node.removed && world.records.tolerates(node)) {
       split(clock.anyOf(world.clients), node);
       SimNode next = moves.abandon(node);
-      abandoned.add(node);
+      world.abandoned.add(node, next);
       crashed.add(next);
       start(next);
     }
@@ -368,7 +365,7 @@ final class ElectionFaults {
   /** Ends all faults. Delayed commands still arrive, and half-open connections remain. */
   void end() {
     world.log("the faults end");
-    abandoned.forEach(node -> kill(node, true));
+    world.abandoned.end(node -> kill(node, true));
     ended = true;
     ambushes = 0;
     world.rough = false;

@@ -30,6 +30,7 @@ class ElectionSimulationTest {
   /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
   private static final Map<Tally, Integer> CAPS =
       Map.ofEntries(
+          Map.entry(Tally.OUTDATED_FILES, 1),
           Map.entry(Tally.SECOND_GROUPS, 1),
           Map.entry(Tally.MISTAKEN_STRANGERS, 80),
           Map.entry(Tally.STRANGERS_AS_MASTER, 15),
@@ -248,6 +249,23 @@ class ElectionSimulationTest {
     RandomRun run = Kind.NAMES.run(102_649, null);
     run.play();
     assertThat(run.world().count(Tally.STRANGERS)).isPositive();
+  }
+
+  /** In this run, the master and a replica are recreated from snapshots, and then end. */
+  @Test
+  void clientsWaitWhileOnlyAbandonedNodesHaveAnAcknowledgedWrite() {
+    RandomRun run = Kind.SLOW.run(960_348, null);
+    run.play();
+    assertThat(run.world().count(Tally.OPERATOR_FOR_DATA)).isOne();
+    assertThat(run.world().count(Tally.WRITES_ON_NO_DISK)).isOne();
+  }
+
+  /** In this run, only two abandoned nodes save a pause, and their successors then vote. */
+  @Test
+  void theSnapshotOfAnAbandonedNodeCountsAsARestoredDisk() {
+    RandomRun run = Kind.SLOW.run(960_961, null);
+    run.play();
+    assertThat(run.world().count(Tally.OUTDATED_FILES)).isOne();
   }
 
   @Test

@@ -30,6 +30,7 @@ final class ElectionWorld {
   final NodeCommands commands = new NodeCommands(this);
   final RecordCheck records = new RecordCheck(this);
   final SavedVotes savedVotes = new SavedVotes(this);
+  final AbandonedNodes abandoned = new AbandonedNodes();
   final FenceCheck fence = new FenceCheck(this);
   final WriteCheck writes = new WriteCheck(this);
   final SimDns dns = new SimDns();

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Watches the votes of restarted nodes, and detects the documented limit of such elections: a
@@ -21,7 +22,7 @@ final class SavedVotes {
 
   private record Ballot(SimClient candidate, long term) {}
 
-  private record Vote(SimNode node, boolean valid, Register forgotten) {}
+  private record Vote(SimNode node, boolean valid, Register forgotten, ElectionRecord held) {}
 
   SavedVotes(ElectionWorld world) {
     this.world = world;
@@ -34,7 +35,8 @@ final class SavedVotes {
   }
 
   void promised(SimClient candidate, long term, SimNode node) {
-    votes(candidate, term).add(new Vote(node, node.hasValidRegister(), node.file.forgotten));
+    ElectionRecord held = Register.parse(node.setting).record();
+    votes(candidate, term).add(new Vote(node, node.hasValidRegister(), node.file.forgotten, held));
   }
 
   private List<Vote> votes(SimClient candidate, long term) {
@@ -69,5 +71,21 @@ final class SavedVotes {
         world.count(Tally.OUTDATED_FILES, 1);
       }
     }
+    if (missesCommit
+        && world.keepsCommits()
+        && onlyOriginalsHave(decisive, votes(leader, first.term()))) {
+      world.log("the snapshot of an abandoned node has hidden a decisive commit");
+      world.count(Tally.OUTDATED_FILES, 1);
+    }
+  }
+
+  /** Whether no voter had the commit, but one had replaced a node that has saved it. */
+  private boolean onlyOriginalsHave(ElectionRecord commit, List<Vote> cast) {
+    Predicate<ElectionRecord> includes =
+        r -> r != null && ElectionRecord.AGE.compare(r, commit) >= 0;
+    return cast.stream().map(Vote::held).noneMatch(includes)
+        && cast.stream()
+            .flatMap(vote -> world.abandoned.savedByOriginalsOf(vote.node()).stream())
+            .anyMatch(includes);
   }
 }

@@ -55,7 +55,7 @@ enum Tally {
   LOST_DISKS,
   /** Runs that lost an acknowledged write within the limits of {@link WriteCheck}. */
   EXCUSED_LOSSES,
-  /** Runs in which an operator found an acknowledged write on no node's disk. */
+  /** Runs in which an operator found an acknowledged write on no installed node's disk. */
   WRITES_ON_NO_DISK,
   /**
    * Runs in which a majority of the members had neither a valid nor a saved register, or in which a

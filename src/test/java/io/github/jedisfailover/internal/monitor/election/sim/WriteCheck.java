@@ -18,6 +18,9 @@ final class WriteCheck {
   /** The last acknowledged write. Each one is checked to include its predecessor. */
   private NodeData.Write acknowledged;
 
+  /** False as long as that write has reached only {@link AbandonedNodes}. */
+  private boolean reachedInstalled;
+
   private boolean settled;
 
   private record Waiting(
@@ -29,6 +32,7 @@ final class WriteCheck {
 
   void advance() {
     waiting.removeIf(this::hasEnded);
+    reachedInstalled = reachedInstalled || isOnInstalledNode();
     checkLeases();
     for (SimClient client : world.clientsAndJobs()) {
       if (!client.isPaused() && client.master != null) {
@@ -74,6 +78,7 @@ final class WriteCheck {
     }
     checkHasAcknowledged(master);
     acknowledged = wait.write();
+    reachedInstalled = false;
     world.count(Tally.ACKNOWLEDGED_WRITES, 1);
     return true;
   }
@@ -105,14 +110,14 @@ final class WriteCheck {
   }
 
   /**
-   * The operator must find every acknowledged write on some node, unless a fault has deleted it.
+   * The operator must find every acknowledged write on some node, unless a fault has deleted it or
+   * it has never reached an installed node.
    */
   void operatorChooses() {
-    boolean kept =
-        acknowledged == null
-            || world.installed().stream().anyMatch(node -> node.data.has(acknowledged));
+    boolean kept = isOnInstalledNode();
     world.check(
         kept
+            || !reachedInstalled
             || settled
             || world.setup.diskKind() != NodeData.AOF
             || world.count(Tally.LOST_DISKS) > 0
@@ -121,6 +126,11 @@ final class WriteCheck {
         acknowledged);
     world.count(Tally.WRITES_ON_NO_DISK, kept ? 0 : 1);
     settled = true;
+  }
+
+  private boolean isOnInstalledNode() {
+    return acknowledged == null
+        || world.installed().stream().anyMatch(node -> node.data.has(acknowledged));
   }
 
   /** A lease is harmless if its server process has exited or is no longer a master. */
