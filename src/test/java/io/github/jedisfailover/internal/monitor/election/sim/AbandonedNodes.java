@@ -5,8 +5,8 @@ import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The processes that still run although their name has moved. Each successor starts from a snapshot
@@ -16,10 +16,10 @@ final class AbandonedNodes {
   private final List<Original> originals = new ArrayList<>();
   private boolean ended;
 
-  private record Original(SimNode process, NodeAddress name, SimConfigFile file) {}
+  private record Original(SimNode process, NodeAddress name, SimConfigFile file, String snapshot) {}
 
   void add(SimNode process, SimNode successor) {
-    originals.add(new Original(process, successor.name, process.file));
+    originals.add(new Original(process, successor.name, process.file, process.file.setting));
   }
 
   void end(Consumer<SimNode> kill) {
@@ -27,12 +27,12 @@ final class AbandonedNodes {
     ended = true;
   }
 
-  /** The records in the files of this node's originals, once no client can ask those any more. */
-  List<ElectionRecord> savedByOriginalsOf(SimNode node) {
-    return originals.stream()
-        .filter(original -> ended && original.name().equals(node.name))
-        .map(original -> Register.parse(original.file().setting).record())
-        .filter(Objects::nonNull)
-        .toList();
+  /** Whether an original of this node has saved such a record after the snapshot, and has ended. */
+  boolean savedAfterSnapshot(SimNode node, Predicate<ElectionRecord> wanted) {
+    return ended
+        && originals.stream()
+            .filter(original -> original.name().equals(node.name))
+            .filter(original -> !wanted.test(Register.parse(original.snapshot()).record()))
+            .anyMatch(original -> wanted.test(Register.parse(original.file().setting).record()));
   }
 }

@@ -85,7 +85,6 @@ final class SavedVotes {
         r -> r != null && ElectionRecord.AGE.compare(r, commit) >= 0;
     return cast.stream().map(Vote::held).noneMatch(includes)
         && cast.stream()
-            .flatMap(vote -> world.abandoned.savedByOriginalsOf(vote.node()).stream())
-            .anyMatch(includes);
+            .anyMatch(vote -> world.abandoned.savedAfterSnapshot(vote.node(), includes));
   }
 }

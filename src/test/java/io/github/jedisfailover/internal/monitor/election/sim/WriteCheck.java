@@ -18,8 +18,8 @@ final class WriteCheck {
   /** The last acknowledged write. Each one is checked to include its predecessor. */
   private NodeData.Write acknowledged;
 
-  /** False as long as that write has reached only {@link AbandonedNodes}. */
-  private boolean reachedInstalled;
+  /** The last acknowledged write that has reached more than {@link AbandonedNodes}. */
+  private NodeData.Write lastInstalled;
 
   private boolean settled;
 
@@ -32,7 +32,7 @@ final class WriteCheck {
 
   void advance() {
     waiting.removeIf(this::hasEnded);
-    reachedInstalled = reachedInstalled || isOnInstalledNode();
+    noteInstalled();
     checkLeases();
     for (SimClient client : world.clientsAndJobs()) {
       if (!client.isPaused() && client.master != null) {
@@ -78,7 +78,7 @@ final class WriteCheck {
     }
     checkHasAcknowledged(master);
     acknowledged = wait.write();
-    reachedInstalled = false;
+    noteInstalled();
     world.count(Tally.ACKNOWLEDGED_WRITES, 1);
     return true;
   }
@@ -114,23 +114,26 @@ final class WriteCheck {
    * it has never reached an installed node.
    */
   void operatorChooses() {
-    boolean kept = isOnInstalledNode();
     world.check(
-        kept
-            || !reachedInstalled
+        isOnInstalledNode(lastInstalled)
             || settled
             || world.setup.diskKind() != NodeData.AOF
             || world.count(Tally.LOST_DISKS) > 0
             || isExcused(),
         "WRITES: no node has the acknowledged %s",
-        acknowledged);
-    world.count(Tally.WRITES_ON_NO_DISK, kept ? 0 : 1);
+        lastInstalled);
+    world.count(Tally.WRITES_ON_NO_DISK, isOnInstalledNode(acknowledged) ? 0 : 1);
     settled = true;
   }
 
-  private boolean isOnInstalledNode() {
-    return acknowledged == null
-        || world.installed().stream().anyMatch(node -> node.data.has(acknowledged));
+  private void noteInstalled() {
+    if (isOnInstalledNode(acknowledged)) {
+      lastInstalled = acknowledged;
+    }
+  }
+
+  private boolean isOnInstalledNode(NodeData.Write write) {
+    return write == null || world.installed().stream().anyMatch(node -> node.data.has(write));
   }
 
   /** A lease is harmless if its server process has exited or is no longer a master. */
