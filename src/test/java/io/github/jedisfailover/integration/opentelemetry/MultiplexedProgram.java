@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.opentelemetry;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
@@ -32,6 +33,8 @@ public final class MultiplexedProgram {
   /** Without a protocol, the start negotiates one on a connection that agents see. */
   private static final String SETTINGS = "?election=nodes&copies=1&readFrom=master&protocol=resp2";
 
+  private static final SharedCounts COUNTS = new SharedCounts();
+
   private MultiplexedProgram() {}
 
   public static void main(String[] arguments) throws IOException {
@@ -53,11 +56,13 @@ public final class MultiplexedProgram {
   private static RedisFailoverClient open(String nodes, String settings) {
     return RedisFailoverClient.builder()
         .uri("redis+failover://" + nodes + SETTINGS + settings)
+        .metrics(COUNTS)
         .observeCalls(OpenTelemetryCalls.of(GlobalOpenTelemetry.get()))
         .build();
   }
 
   private static void callEachKind(RedisFailoverClient redis, String prefix, boolean spring) {
+    trace(prefix + "opening", 1, () -> COUNTS.repeatUntilShared(() -> redis.incr("count")));
     trace(prefix + "write", CALLS, () -> redis.incr("count"));
     trace(prefix + "error", CALLS, () -> incrementText(redis));
     trace(prefix + "replicated", CALLS, () -> redis.durable().incr("count"));
