@@ -332,6 +332,7 @@ public class JedisFailoverPool extends JedisPool {
     } finally {
       if (lent) {
         loans.isBack();
+        objects.announceReturn(resource);
       }
     }
   }

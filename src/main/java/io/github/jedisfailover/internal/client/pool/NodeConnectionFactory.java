@@ -9,7 +9,6 @@ import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
-import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import java.time.Instant;
@@ -43,7 +42,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   private final LoginHistory logins;
   private final Supplier<JedisClientConfig> settings;
   private final LiveConnections live;
-  private final NodeWaiters waiters;
   private final ForgottenConnections forgotten;
   private final MonotonicClock clock;
   private final PoolMeter meter;
@@ -59,7 +57,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       LoginHistory logins,
       Supplier<JedisClientConfig> config,
       LiveConnections live,
-      NodeWaiters waiters,
       MonotonicClock clock,
       PoolMeter meter,
       CommandListener witness) {
@@ -70,7 +67,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.copies = new ReplicaSyncGate(history, clock);
     this.settings = config;
     this.live = live;
-    this.waiters = waiters;
     this.forgotten = new ForgottenConnections(node, live, this::ping);
     this.clock = clock;
     this.meter = meter;
@@ -286,7 +282,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     try {
       logInAgain(connection);
-      waiters.connectionAvailable();
     } catch (RuntimeException | Error e) {
       connection.cut();
     }

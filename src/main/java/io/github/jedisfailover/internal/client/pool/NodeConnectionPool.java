@@ -104,6 +104,7 @@ final class NodeConnectionPool extends ConnectionPool {
     } finally {
       if (lent) {
         owner.isBack(consumer);
+        owner.announceReturn(connection);
       }
     }
   }

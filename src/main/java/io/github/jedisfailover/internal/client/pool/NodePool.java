@@ -131,7 +131,6 @@ public final class NodePool {
             logins,
             connections,
             live,
-            waiters,
             clock,
             meter,
             role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
@@ -465,6 +464,13 @@ public final class NodePool {
       held.decrementAndGet();
     }
     leave(consumer);
+  }
+
+  /** Wakes sleeping callers. Call it only once they can borrow the returned connection. */
+  public void announceReturn(Connection connection) {
+    if (!connection.isBroken()) {
+      waiters.connectionAvailable();
+    }
   }
 
   /** Requests a {@link PoolReplacement}. */

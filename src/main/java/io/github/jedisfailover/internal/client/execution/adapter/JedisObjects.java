@@ -160,6 +160,12 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     return jedis instanceof LentJedis known && known.lent.compareAndSet(true, false);
   }
 
+  /** Works like {@code NodePool.announceReturn} for an object that was lent. */
+  public void announceReturn(Jedis jedis) {
+    LentJedis returned = (LentJedis) jedis;
+    returned.node.announceReturn(returned.connection);
+  }
+
   /** Makes an object ready to be given back by a user who has done with it. Never throws. */
   public void settle(Jedis jedis) {
     try {
