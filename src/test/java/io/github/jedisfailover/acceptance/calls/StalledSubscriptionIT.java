@@ -22,12 +22,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.JedisPubSub;
 
 /** Checks that a subscription distinguishes a stalled master from a dead connection. */
+@Tag("client")
 class StalledSubscriptionIT {
   /** Five socket timeouts. */
   private static final Duration STALL = Duration.ofSeconds(5);

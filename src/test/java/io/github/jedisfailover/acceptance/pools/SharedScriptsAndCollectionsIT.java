@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** With {@code sharedConnections: all}, scripts and collection reads keep the pool's rules. */
+@Tag("client")
 class SharedScriptsAndCollectionsIT {
   private static final String INCREMENT = "return redis.call('incr', KEYS[1])";
   private static final String READ = "redis.call('incr', 'runs') return redis.call('get', KEYS[1])";
@@ -230,6 +232,7 @@ class SharedScriptsAndCollectionsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "REPLICATED"})
+  @Tag("gate")
   void aScriptWithALargeReplyRunsOnceAndOnlyItsKeyUsesThePool(Durability durability)
       throws Exception {
     stage.master.command("SET", "large", LARGE);
@@ -266,6 +269,7 @@ class SharedScriptsAndCollectionsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "REPLICATED"})
+  @Tag("gate")
   void aScriptThatImitatesBusyIsNotRetried(Durability durability) {
     stage.source.promise = new WritePromise(1, "");
     start(b -> b.durability(durability));
@@ -352,6 +356,7 @@ class SharedScriptsAndCollectionsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "REPLICATED"})
+  @Tag("gate")
   void aScriptThatADemotedMasterRefusesRunsAtTheNextOne(Durability durability) throws Exception {
     stage.source.promise = new WritePromise(1, "");
     start(b -> b.durability(durability));
@@ -368,6 +373,7 @@ class SharedScriptsAndCollectionsIT {
   }
 
   @Test
+  @Tag("gate")
   void aFailoverLeavesTheSentScriptUnknownAndRunsTheQueuedOneOnce() throws Exception {
     start(b -> {});
     awaitSharing();
@@ -384,6 +390,7 @@ class SharedScriptsAndCollectionsIT {
   }
 
   @Test
+  @Tag("gate")
   void aReplicatedScriptNeedsItsAcknowledgement() {
     stage.source.promise = new WritePromise(1, "");
     start(b -> b.durability(Durability.REPLICATED).copyTimeout(Duration.ofSeconds(1)));

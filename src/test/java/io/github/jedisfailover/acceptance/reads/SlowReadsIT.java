@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import redis.clients.jedis.AbstractPipeline;
 /** A read that is only slow runs once, also if it or the reads beside it are multiplexed. */
 @ParameterizedClass(name = "sharedConnections {0}")
 @EnumSource(names = {"OFF", "ALL"})
+@Tag("client")
 class SlowReadsIT {
   private static final String ENDLESS_WITH_ARGUMENT = "while ARGV[1] do end return 1";
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import redis.clients.jedis.JedisClientConfig;
  * Certificate files as operators save and renew them, against a server that requires mutual TLS.
  */
 @NeedsRedis7("ACL rules for subcommands")
+@Tag("client")
 class TlsFilesIT {
   @TempDir Path directory;
   private TlsSecret secret;

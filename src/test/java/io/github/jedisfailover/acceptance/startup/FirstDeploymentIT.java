@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -24,6 +25,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * While monitors are missing, the log and {@code SENTINEL CKQUORUM} report a possible failover only
  * when one would succeed. No missing monitor is marked as down during these tests.
  */
+@Tag("client")
 class FirstDeploymentIT {
   private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
   private static final String POSSIBLE = "A failover is possible";

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A job creates the application's user after the start, or recreates it later. */
+@Tag("client")
 class LateCredentialsIT {
   private static final Map<String, String> APP = Map.of("user", "app", "password", "hush");
   private static final Map<String, String> MONITOR =

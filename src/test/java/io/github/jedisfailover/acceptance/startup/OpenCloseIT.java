@@ -11,10 +11,12 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
 /** Nothing is left behind; {@code -Dcycles=} for another number than 100. */
+@Tag("client")
 class OpenCloseIT {
   private static final int CYCLES = Integer.getInteger("cycles", 100);
 

@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A wrong password stops the start after {@code startTimeout}, or fails each call without waiting.
  */
+@Tag("client")
 class RejectedLoginIT {
   private final ElectionStage stage = new ElectionStage(2);
 

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Calls {@code @Cacheable} methods while the servers are stopped or frozen. */
+@Tag("spring")
 class CacheableFallbackIT {
   private final RedisServers servers = RedisServers.open();
   private final MeterRegistry meters = new SimpleMeterRegistry();

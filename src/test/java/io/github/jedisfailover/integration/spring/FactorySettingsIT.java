@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import redis.clients.jedis.util.SafeEncoder;
 /** Covers the getters, the setters and the lifecycle of the connection factory. */
 @SuppressWarnings(
     "deprecation") // Existing applications call Spring's setters and Jedis' TLS methods.
+@Tag("spring")
 class FactorySettingsIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The packaged jar on real servers. */
+@Tag("programs")
 class CommandLineIT {
   private static final String SECRET = "s3cret";
   private static final Map<String, String> PASSWORD = Map.of(ConnectionOptions.PASSWORD, SECRET);
