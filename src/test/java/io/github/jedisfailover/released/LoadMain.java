@@ -3,6 +3,7 @@ package io.github.jedisfailover.released;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.io.IOException;
@@ -25,6 +26,9 @@ public final class LoadMain {
 
   /** Starts the output line of each durable write that was acknowledged; the value follows. */
   static final String ACKNOWLEDGED = "acknowledged ";
+
+  /** Starts the output line of each durable write with an unknown outcome; the message follows. */
+  static final String UNKNOWN = "unknown ";
 
   /** Starts the output line that answers each byte on standard input. */
   static final String STATUS = "status ";
@@ -62,8 +66,7 @@ public final class LoadMain {
               (thread, turn) -> {
                 String value = args[2] + thread + ":" + turn;
                 if (durable) {
-                  client.durable().rpush(WRITES, value);
-                  System.out.println(ACKNOWLEDGED + value);
+                  writeDurably(client, value);
                 } else {
                   client.rpush(WRITES, value);
                 }
@@ -77,6 +80,16 @@ public final class LoadMain {
       }
       print("writes", writes);
       print("reads", reads);
+    }
+  }
+
+  private static void writeDurably(RedisFailoverClient client, String value) {
+    try {
+      client.durable().rpush(WRITES, value);
+      System.out.println(ACKNOWLEDGED + value);
+    } catch (OutcomeUnknownException e) {
+      System.out.println(UNKNOWN + e.getMessage());
+      throw e;
     }
   }
 

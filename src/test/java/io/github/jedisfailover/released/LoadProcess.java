@@ -102,6 +102,11 @@ final class LoadProcess implements AutoCloseable {
     return printed(LoadMain.ACKNOWLEDGED);
   }
 
+  /** The messages of the durable writes with an unknown outcome. Call it after {@link #end}. */
+  List<String> unknownOutcomes() throws IOException {
+    return printed(LoadMain.UNKNOWN);
+  }
+
   /** The prefix of every value that this client writes. */
   String prefix() {
     return prefix;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("upgrade")
 class RollingUpgradeIT {
   private static final int KILLS = 2;
+  private static final int VOTER_RESTARTS = 6;
 
   /** A line of monitor.nodes or monitor.copies in the released format. */
   private static final Pattern STORED_FACT =
@@ -88,7 +89,8 @@ class RollingUpgradeIT {
       voters.replace(0, Version.RELEASED);
       clients.awaitWrites();
 
-      clients.stop(released, KILLS);
+      // The release that added node election also corrected the client for restarted voters.
+      clients.stop(released, KILLS, Version.releaseSupports("election") ? 0 : VOTER_RESTARTS);
       clients.stop(present, KILLS);
       clients.checkWrites();
     }
