@@ -10,12 +10,14 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The command line's {@code --json} output still has every released field. */
+@NeedsRedis7("room for the history of the master")
 class ReleasedJsonIT {
   private static final String NOBODY = "127.0.0.1:1";
   private static final Set<String> KEYED_BY_ADDRESS =
@@ -50,16 +52,33 @@ class ReleasedJsonIT {
     try (ElectionStage stage = new ElectionStage(2)) {
       stage.awaitHealthy(stage.client(Map.of("downAfter", "30s", "unreachableAfter", "20s")));
       RedisNode master = stage.group().master();
-      await("the leader's settings")
-          .until(
-              () -> {
-                call("status", "-n", master.toString());
-                return facts.hold("status.election.settings.downAfter");
-              });
+      awaitStatusField(master, "status.election.settings.downAfter");
       call("settle", "-n", master.toString());
       call("pause", "-n", master.toString());
       call("resume", "-n", master.toString());
+      await("a switchover")
+          .until(() -> Printed.here("switchover", "-n", master.toString()).status() == 0);
+      awaitStatusField(master, "status.election.history.epoch");
+      RedisNode diverged = stage.servers().start("--rename-command", "FLUSHALL", "");
+      RedisNode successor = stage.group().master();
+      diverged.replicaOf(successor);
+      await("a verdict about the replica")
+          .until(
+              () -> {
+                successor.command("FLUSHALL");
+                call("status", "-n", successor.toString());
+                return facts.hold("status.nodes.verdict");
+              });
     }
+  }
+
+  private void awaitStatusField(RedisNode node, String field) {
+    await(field)
+        .until(
+            () -> {
+              call("status", "-n", node.toString());
+              return facts.hold(field);
+            });
   }
 
   /** The new master lacks a key of the old one, so {@code settle} also reports a saved file. */

@@ -3,6 +3,7 @@ package io.github.jedisfailover.released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.Problem;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
@@ -40,6 +41,11 @@ class ReleasedProtocolTextTest {
       if (kind != Problem.Kind.OTHER) {
         add("remark", kind.phrase);
       }
+    }
+
+    add("field", AvoidReason.FIELD);
+    for (AvoidReason reason : AvoidReason.values()) {
+      add("verdict", reason.word());
     }
 
     for (ServerError error : List.of(ServerError.INPROG, ServerError.NOQUORUM)) {

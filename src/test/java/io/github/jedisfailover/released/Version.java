@@ -1,5 +1,6 @@
 package io.github.jedisfailover.released;
 
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.testsupport.MonitorMain;
@@ -23,9 +24,13 @@ enum Version {
     return !RELEASED_CLASSES.isEmpty();
   }
 
-  /** With {@code -Dupgrade.retryWrites=true}, the present version's clients have that setting. */
+  /**
+   * With {@code -Dupgrade.retryWrites=true}, the clients of each version that has that setting use
+   * it.
+   */
   boolean retriesWrites() {
-    return this == PRESENT && Boolean.getBoolean(LoadMain.RETRY_WRITES);
+    return Boolean.getBoolean(LoadMain.RETRY_WRITES)
+        && supports(FailoverConfig.class, "retryWrites");
   }
 
   Version other() {
@@ -34,10 +39,10 @@ enum Version {
 
   /** Whether the release has a monitor setting, such as {@code copies} or {@code election}. */
   static boolean releaseSupports(String setting) {
-    if (!PRESENT.supports(setting)) {
+    if (!PRESENT.supports(MonitorConfig.class, setting)) {
       throw new IllegalArgumentException("MonitorConfig has no method '" + setting + "'");
     }
-    return RELEASED.supports(setting);
+    return RELEASED.supports(MonitorConfig.class, setting);
   }
 
   /** The history has no setting, so this method looks for its codec in the release's classes. */
@@ -47,7 +52,7 @@ enum Version {
         .anyMatch(entry -> Files.exists(Path.of(entry, codec)));
   }
 
-  private boolean supports(String setting) {
+  private boolean supports(Class<?> config, String setting) {
     String[] entries = classPath().split(File.pathSeparator);
     try {
       URL[] urls = new URL[entries.length];
@@ -55,7 +60,7 @@ enum Version {
         urls[i] = Path.of(entries[i]).toUri().toURL();
       }
       try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
-        return Arrays.stream(loader.loadClass(MonitorConfig.class.getName()).getMethods())
+        return Arrays.stream(loader.loadClass(config.getName()).getMethods())
             .anyMatch(method -> method.getName().equals(setting));
       }
     } catch (IOException | ClassNotFoundException e) {
