@@ -17,7 +17,7 @@ import redis.clients.jedis.util.RedisInputStream;
  */
 @NullMarked
 public final class ReplyStream {
-  private static final int BUFFER_BYTES = 32 << 10;
+  private static final int BUFFER_BYTES = 16 << 10;
 
   private final MonotonicClock clock;
   private final Listener listener;

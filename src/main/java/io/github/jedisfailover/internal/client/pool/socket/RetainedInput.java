@@ -19,8 +19,6 @@ public final class RetainedInput {
   /** Exceeds usual receive buffers, and stops a server that refills the socket during the copy. */
   public static final int MAX_BYTES = 16 << 20;
 
-  private static final int CHUNK_BYTES = 64 << 10;
-
   private final InputStream in;
   private final Closeable socket;
   private final ReentrantLock lock = new ReentrantLock();
@@ -135,6 +133,6 @@ public final class RetainedInput {
   }
 
   private int nextChunkSize() {
-    return Math.min(inSocket(), Math.min(CHUNK_BYTES, MAX_BYTES - bytes));
+    return Math.min(inSocket(), Math.min(WatchedSocket.PART_BYTES, MAX_BYTES - bytes));
   }
 }

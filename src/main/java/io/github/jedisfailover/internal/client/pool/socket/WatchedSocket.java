@@ -23,8 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class WatchedSocket extends Socket {
-  /** A large value is written in parts, so that a slow network is not taken for a blocked one. */
-  private static final int WRITE_BYTES = 128 << 10;
+  /**
+   * The limit for one read or write, which holds a whole TLS record. The JDK keeps a direct buffer
+   * for each thread, as large as its largest operation, and Spring Boot's images have only 10 MB
+   * for them. Each part of a write has its own timeout, so that a slow network is not taken for a
+   * blocked one.
+   */
+  static final int PART_BYTES = 17 << 10;
 
   /** A step that begins after its deadline, as after a JVM pause, still gets this long. */
   private static final long SHORTEST_STEP_NANOS = 50_000_000;
@@ -208,10 +213,10 @@ public final class WatchedSocket extends Socket {
       }
 
       private void writeInParts(byte[] from, int offset, int length) throws IOException {
-        for (int done = 0; done < length; done += WRITE_BYTES) {
+        for (int done = 0; done < length; done += PART_BYTES) {
           begin(writeDue, writeMillis());
           try {
-            out.write(from, offset + done, Math.min(WRITE_BYTES, length - done));
+            out.write(from, offset + done, Math.min(PART_BYTES, length - done));
           } catch (IOException e) {
             throw writeDue.end() ? new SocketTimeoutException("Write timed out") : e;
           }
@@ -332,7 +337,8 @@ public final class WatchedSocket extends Socket {
     }
 
     @Override
-    public int read(byte[] into, int offset, int length) throws IOException {
+    public int read(byte[] into, int offset, int wanted) throws IOException {
+      int length = Math.min(wanted, PART_BYTES);
       if (usesSocketTimeout) {
         return readWithSocketTimeout(into, offset, length);
       }
