@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 
-/** {@code maxIdle} is below {@code maxTotal}, and many more than {@code maxIdle} threads read. */
+/** Checks how many idle connections a pool keeps. */
 class IdleLimitIT {
   private static final int MOST_IDLE = 2;
 
@@ -39,6 +42,31 @@ class IdleLimitIT {
         .lines()
         .filter(line -> line.contains(" cmd=get "))
         .count();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, -1, MOST_IDLE})
+  void anUnlimitedPoolKeepsMinIdleWithoutReopeningConnections(int maxIdle) {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(-1);
+    pool.setMaxIdle(maxIdle);
+    pool.setMinIdle(20);
+    pool.setTimeBetweenEvictionRuns(Duration.ofMillis(100));
+    try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(pool))) {
+      redis.set("key", "value");
+
+      // The evictor sends PING, and would have closed a surplus after one second.
+
+      await()
+          .until(
+              () ->
+                  clients().filter(line -> line.matches(".* age=(?![012] ).* cmd=ping .*")).count()
+                      >= 20);
+    }
+  }
+
+  private Stream<String> clients() {
+    return ("" + stage.master.command("CLIENT", "LIST", "TYPE", "normal")).lines();
   }
 
   @Test

@@ -30,17 +30,20 @@ final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
    * @param allowance how many connections consumers may open beyond {@code maxTotal}
    */
   static void closeLater(GenericObjectPoolConfig<Connection> config, int allowance) {
-    int most = config.getMaxTotal() < 0 ? -1 : config.getMaxTotal() + allowance;
+    // Commons Pool lowers minIdle to maxIdle, even if that is -1 for no limit.
+    if (config.getMaxIdle() < 0) {
+      config.setMaxIdle(Integer.MAX_VALUE);
+    }
+    int most = config.getMaxTotal() < 0 ? Integer.MAX_VALUE : config.getMaxTotal() + allowance;
     int maxIdle = config.getMaxIdle();
-    boolean limited = maxIdle >= 0 && (most < 0 || maxIdle < most);
     boolean customPolicy =
         config.getEvictionPolicy() != null
             || !DefaultEvictionPolicy.class.getName().equals(config.getEvictionPolicyClassName());
-    if (!limited || customPolicy) {
+    if (maxIdle >= most || customPolicy) {
       return;
     }
     config.setMaxIdle(most);
-    config.setEvictionPolicy(new IdleConnectionTrimmer(maxIdle));
+    config.setEvictionPolicy(new IdleConnectionTrimmer(Math.max(maxIdle, config.getMinIdle())));
     if (config.getDurationBetweenEvictionRuns().compareTo(Duration.ZERO) <= 0) {
       config.setTimeBetweenEvictionRuns(PERIOD);
       config.setNumTestsPerEvictionRun(-1); // Examine all idle connections.
