@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
@@ -59,6 +60,7 @@ public final class Subscription extends Connection {
   private long retryAt;
   private long gapSince;
   private boolean interrupted;
+  private boolean refusalLogged;
 
   private Subscription(CallContext context, CallsInFlight calls, Object listener) {
     this.calls = calls;
@@ -210,11 +212,37 @@ public final class Subscription extends Connection {
     } catch (JedisConnectionException e) {
       lost(link, e);
     } catch (JedisDataException e) {
-      if (!heartbeat.isRefused(context.clock().nanos())) {
+      if (interrupted && !conversation.isConfirmed() && isTemporary(e)) {
+        renewalRefused(link, e);
+      } else if (!heartbeat.isRefused(context.clock().nanos())) {
         throw e;
       }
     }
     return null;
+  }
+
+  /**
+   * Redis 8.8 refuses new subscriptions at {@code maxmemory}, and any server does during a slow
+   * script.
+   */
+  private static boolean isTemporary(JedisDataException error) {
+    return FailureClassifier.isOutOfSpace(error) || FailureClassifier.isRefusal(error.getMessage());
+  }
+
+  /**
+   * The next attempt follows after the usual pause. The refusal does not count against the node.
+   */
+  private void renewalRefused(PubSubLink link, JedisDataException refusal) {
+    if (!refusalLogged) {
+      refusalLogged = true;
+      log.warn(
+          "[{}] {} refuses to renew a subscription ({}). The client keeps trying, and the listener"
+              + " misses messages until it succeeds",
+          context.config().clientName(),
+          lane.pool().address(),
+          refusal.getMessage());
+    }
+    leave(link);
   }
 
   /**
@@ -228,13 +256,17 @@ public final class Subscription extends Connection {
     }
   }
 
-  private void lost(PubSubLink broken, JedisConnectionException cause) {
+  private void leave(PubSubLink broken) {
     if (!interrupted) {
       gapSince = heartbeat.completeUntil();
     }
     interrupted |= conversation.interrupted();
     broken.close();
     countedAsCall(false);
+  }
+
+  private void lost(PubSubLink broken, JedisConnectionException cause) {
+    leave(broken);
     boolean moved = moves;
     moves = false;
     if (!moved && !context.closed().getAsBoolean()) {
@@ -292,6 +324,7 @@ public final class Subscription extends Connection {
       return;
     }
     interrupted = false;
+    refusalLogged = false;
     tried = null;
     attempts = 0;
     Duration gap = Duration.ofNanos(context.clock().nanos() - gapSince);
