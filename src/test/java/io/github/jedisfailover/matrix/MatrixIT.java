@@ -51,6 +51,8 @@ class MatrixIT {
           HA + "acceptance.durability.DurableWritesIT#anUnreplicatedWriteIsNotAcknowledged",
           HA + "acceptance.durability.DurableQueueIT",
           HA + "acceptance.writes.SingleWaitIT",
+          HA + "acceptance.calls.RefusedRenewalIT",
+          HA + "acceptance.retries.LargeWritesInPauseIT",
           HA + "acceptance.cache.CachedRepliesIT",
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
@@ -77,6 +79,8 @@ class MatrixIT {
               "acceptance.safety.AtMostOnceIT",
               "acceptance.retries.RetryVerdictsIT",
               "acceptance.retries.MarkerKeyIT",
+              "acceptance.retries.LargeWritesInPauseIT",
+              "acceptance.calls.RefusedRenewalIT",
               "acceptance.writes.SingleWaitIT",
               "acceptance.writes.WritePathsIT",
               "acceptance.calls.OwnRepliesIT",

@@ -62,12 +62,16 @@ final class BatchAttempt {
         connection.writingSince(rounds.start());
       }
       try {
-        protection.prepare(lane.pool(), connection, rounds.start());
+        protection.prepare(
+            lane.pool(), connection, commands.get(0).command().getArguments(), rounds.start());
         protection.outlastStall(lane.pool(), connection, rounds.start());
         if (protection.markNext(connection)) {
           attempt.uncheckedBytes = UNCHECKED_BYTES;
-          connection.limit(rounds.patienceMillis()); // Creating the key may have taken time.
         }
+        if (protection.isActive()) {
+          connection.limit(rounds.patienceMillis()); // The preparation may have taken time.
+        }
+
         connection.beginBatch(commands.size(), rounds.intent() == CommandIntent.ANY_NODE);
         if (write != null) {
           write.requireSendable();

@@ -109,7 +109,7 @@ public final class MarkerKeys {
       }
       return false;
     }
-    if (instance.version().startsWith("6.")) {
+    if (instance.release().startsWith("6.")) {
       warn(
           ServerError.UNKNOWN_COMMAND,
           "the master runs Redis 6, which lacks PEXPIRETIME. Upgrade to Redis 7.0 or later");

@@ -1,17 +1,24 @@
 package io.github.jedisfailover.internal.client.execution.marking;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.durability.CallScope;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.ServerIdentity.Instance;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.routing.retry.SeparateMarkerRule;
 import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Applies {@code retryWrites} to the attempts of one call: it lets them outlast a stall, and has a
@@ -74,6 +81,36 @@ public final class WriteProtection {
     marks = true;
   }
 
+  /**
+   * Also sends the marker now if the {@link SeparateMarkerRule} applies to the attempt's first
+   * command.
+   */
+  public void prepare(
+      NodePool pool, NodeConnection connection, CommandArguments first, long start) {
+    prepare(pool, connection, start);
+    MarkerKey prepared = key;
+    Instance server = connection.server().instance();
+    if (prepared == null
+        || server == null
+        || !SeparateMarkerRule.applies(server.release(), prepared.markerBytes(), first)) {
+      return;
+    }
+    key = null;
+    Marker sent = prepared.next();
+    Object reply =
+        OwnCommands.pooled(pool, connection, () -> replyMillis(start))
+            .run(List.of(sent.command()))
+            .get(0);
+    sent.replied(reply);
+    if (reply instanceof JedisDataException error
+        && ServerError.of(error) == ServerError.READONLY) {
+      // The monitors are about to disconnect the clients of this node.
+      throw new LeaseFailedException(
+          LeaseFailedException.Reason.CONNECT, pool.address() + " is no longer the master", error);
+    }
+    marker = sent;
+  }
+
   /** Prepares an attempt on a shared connection, which sends the marker itself. */
   public void prepare(NodePool pool, SharedConnection shared, SharedCall write, long start) {
     reset();
@@ -91,8 +128,7 @@ public final class WriteProtection {
   }
 
   /**
-   * Lets a marker precede the next command of a prepared connection. Returns false if there is no
-   * key.
+   * Lets a marker precede the next command of a prepared connection. Returns false if none is due.
    */
   public boolean markNext(NodeConnection connection) {
     MarkerKey prepared = key;

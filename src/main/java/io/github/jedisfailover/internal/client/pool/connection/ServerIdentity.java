@@ -31,8 +31,11 @@ public final class ServerIdentity {
   private boolean queriesRunId; // Only set during the handshake.
   private boolean queriesAddresses; // Only set during the handshake.
 
-  /** The run ID and the version that a server has reported. Each is empty if it has not. */
-  public record Instance(String runId, String version) {}
+  /**
+   * The run ID and the {@link NodeInfo#release} that a server has reported. Each is empty if it has
+   * not.
+   */
+  public record Instance(String runId, String release) {}
 
   ServerIdentity(NodeConnection connection, UnreadRequestDetector request) {
     this.connection = connection;
@@ -114,7 +117,7 @@ public final class ServerIdentity {
 
   /** Records a reply to {@code INFO server}. Any thread may call it. */
   public Instance identify(NodeInfo server) {
-    Instance reported = new Instance(server.runId(), server.version());
+    Instance reported = new Instance(server.runId(), server.release());
     instance = reported;
     return reported;
   }

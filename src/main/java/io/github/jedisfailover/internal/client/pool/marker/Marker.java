@@ -16,7 +16,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 @NullMarked
 public final class Marker {
-  private static final int BYTES_WITHOUT_NAME = 56;
 
   private final MarkerKey key;
   private final long stamp;
@@ -37,7 +36,7 @@ public final class Marker {
 
   /** Returns an upper bound of the command's size. */
   public int bytes() {
-    return BYTES_WITHOUT_NAME + key.nameBytes();
+    return key.markerBytes();
   }
 
   /** Takes the command's reply, which is an exception for an error. */

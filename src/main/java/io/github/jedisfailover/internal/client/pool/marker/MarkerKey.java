@@ -30,6 +30,7 @@ public final class MarkerKey {
   private static final int MOST_MISSES = 64;
 
   private static final long RELEASED = -1;
+  private static final int BYTES_WITHOUT_NAME = 56;
 
   private final String name;
   private final Rawable encoded;
@@ -98,8 +99,9 @@ public final class MarkerKey {
         .add(ExpiryOption.GT);
   }
 
-  int nameBytes() {
-    return encoded.getRaw().length;
+  /** Returns an upper bound of the size of a marker. */
+  public int markerBytes() {
+    return BYTES_WITHOUT_NAME + encoded.getRaw().length;
   }
 
   /** A marker changes nothing if the key is missing, or if a later marker has arrived first. */

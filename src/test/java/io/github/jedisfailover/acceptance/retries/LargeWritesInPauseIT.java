@@ -1,0 +1,125 @@
+package io.github.jedisfailover.acceptance.retries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Response;
+
+/**
+ * Sends large writes to a paused master. The matrix runs it on Valkey 9, which needs a separate
+ * marker.
+ */
+@NeedsRedis7("PEXPIRETIME")
+class LargeWritesInPauseIT {
+  private static final List<Integer> SIZES =
+      List.of(8_000, 8_100, 8_200, 12_000, 40_000, 1_000_000);
+
+  private final FaultStage stage = new FaultStage();
+  private final RedisFailoverClient redis =
+      stage.client(builder -> builder.retryWrites(true).settings(Map.of("pool.maxTotal", "32")));
+
+  @AfterEach
+  void close() {
+    stage.close();
+    redis.close();
+  }
+
+  @Test
+  void theyCompleteAfterThePause() throws Exception {
+    List<Future<Long>> writes = writesInPause();
+
+    stage.master.command("CLIENT", "UNPAUSE");
+
+    assertAppliedOnce(writes, stage.master);
+  }
+
+  @Test
+  void theyContinueAtTheNextMasterAfterASwitchover() throws Exception {
+    List<Future<Long>> writes = writesInPause();
+
+    stage.one.promote();
+    stage.master.replicaOf(stage.one);
+    stage.master.command("CLIENT", "UNPAUSE");
+    await().until(() -> blocked() == 0);
+    stage.source.say(stage.one, stage.master);
+
+    assertAppliedOnce(writes, stage.one);
+  }
+
+  @Test
+  void theyContinueAtTheNextMasterAfterACrash() throws Exception {
+    List<Future<Long>> writes = writesInPause();
+
+    stage.master.kill();
+    stage.switchToOne();
+
+    assertAppliedOnce(writes, stage.one);
+  }
+
+  @Test
+  void otherServersThanValkey9ReceiveTheWriteBeforeTheyAnswerItsMarker() {
+    boolean separate =
+        stage.master.info("server").getOrDefault("valkey_version", "").matches("9\\.[01]\\..*");
+    writesInPause();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        Long.parseLong(stage.master.info("stats").get("total_net_input_bytes"))
+                            < 1_000_000)
+                    .isEqualTo(separate));
+  }
+
+  private List<Future<Long>> writesInPause() {
+    redis.set("creates-the-marker-key", "");
+    stage.syncReplicas();
+    stage.master.command("CLIENT", "PAUSE", Long.toString(Waits.NEVER_EXPIRES.toMillis()), "WRITE");
+    List<Future<Long>> writes = new ArrayList<>();
+    for (int size : SIZES) {
+      String value = "x".repeat(size);
+      writes.add(stage.callers.submit(() -> redis.rpush("list", value)));
+      writes.add(
+          stage.callers.submit(
+              () ->
+                  (Long)
+                      redis.eval(
+                          "return redis.call('rpush', KEYS[1], ARGV[1])", 1, "list", value)));
+      writes.add(stage.callers.submit(() -> inPipeline(value)));
+    }
+    await().until(() -> blocked() == writes.size());
+    return writes;
+  }
+
+  private long inPipeline(String value) {
+    try (AbstractPipeline pipeline = redis.pipelined()) {
+      Response<Long> length = pipeline.rpush("list", value);
+      pipeline.sync();
+      return length.get();
+    }
+  }
+
+  private int blocked() {
+    return Integer.parseInt(stage.master.info("clients").get("blocked_clients"));
+  }
+
+  private static void assertAppliedOnce(List<Future<Long>> writes, RedisNode master)
+      throws Exception {
+    for (Future<Long> write : writes) {
+      Waits.resultOf(write);
+    }
+    assertThat(master.command("LLEN", "list")).isEqualTo((long) writes.size());
+  }
+}
