@@ -22,7 +22,8 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <ul>
  *   <li>By default a fixed set of seeds runs, which takes about four minutes. {@code
- *       -Dmodel.first=N} alone omits those below N. The gate runs only five of them.
+ *       -Dmodel.first=N} alone omits those below N. The gate runs only six of them. If none has
+ *       retried a write, {@link FixedSeeds#LIKELY_RETRY} must do so.
  *   <li>{@code -Dseeds.start=N -Dseeds.seconds=S} runs new seeds of each range in turn, and at
  *       least one of each.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
@@ -82,7 +83,7 @@ class ClientModelIT {
   }
 
   /** The stream is lazy, so a limit on its time includes the runs of the seeds. */
-  private static LongStream seeds() {
+  private LongStream seeds() {
     OptionalLong first = Seeds.option("model.first", 0);
     OptionalLong minutes = Seeds.option("model.minutes", 0);
     if (minutes.isPresent()) {
@@ -96,8 +97,17 @@ class ClientModelIT {
     }
     return Seeds.longRun()
         .map(run -> run.seeds(RANGES).map(ClientModelIT::spread).filter(ClientModelIT::canRun))
-        .orElseGet(
-            () -> parse(FixedSeeds.of(Seeds.tier())).filter(seed -> seed >= first.orElse(0)));
+        .orElseGet(() -> fixedSeeds().filter(seed -> seed >= first.orElse(0)));
+  }
+
+  /** Continues until a write was retried, or so many failovers have passed that one is required. */
+  private LongStream fixedSeeds() {
+    long runs = ENOUGH_FOR_A_RETRY / Scenario.draw(FixedSeeds.LIKELY_RETRY).chancesToRetry();
+    return LongStream.concat(
+        parse(FixedSeeds.of(Seeds.tier())),
+        LongStream.generate(() -> FixedSeeds.LIKELY_RETRY)
+            .limit(runs)
+            .filter(seed -> absentRetries == 0));
   }
 
   private static LongStream parse(String seeds) {

@@ -6,6 +6,12 @@ import java.util.List;
 /** The seeds that {@link ClientModelIT} runs by default, separated by commas. */
 final class FixedSeeds {
   /**
+   * This seed has the README's settings, and twice freezes the master under small writes. It nearly
+   * always retries one, while a crash often finds none that the next master lacks.
+   */
+  static final long LIKELY_RETRY = 1_065_755;
+
+  /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
    * node election that is closed as the master crashes. Two use the cache, and those from 4000000
    * on add trials. Seed 5192386 has concurrent slow reads under {@code within} after a fast run,
@@ -18,13 +24,14 @@ final class FixedSeeds {
           + ",6000002,6000003,6000010,6000016,6000045";
 
   /** These seeds have failovers under load, a stall, and a comparison with plain Jedis. */
-  private static final String WITH_RETRY_WRITES = "35,205,1000010,1000042,1000098,1000138,1000146";
+  private static final String WITH_RETRY_WRITES =
+      "35,205,1000010,1000042,1000098,1000138,1000146,1001241";
 
   /**
-   * One seed each with voters, the preset, node election, {@code retryWrites}, and interrupts of
-   * platform threads.
+   * One seed each with voters, the preset, node election, {@code retryWrites}, the README's
+   * settings, and interrupts of platform threads.
    */
-  private static final String GATE_ROUND = "12,1000006,1000011,1000146,6000016";
+  private static final String GATE_ROUND = "12,1000006,1000011,1000146,1001241,6000016";
 
   private FixedSeeds() {}
 

@@ -31,8 +31,11 @@ final class ChaosApplication {
   /** Empty if the setting is not used. */
   static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
 
-  static final boolean PRESET = Boolean.getBoolean("chaos.preset");
-  static final boolean RETRY_WRITES = Boolean.getBoolean("chaos.retryWrites");
+  static final boolean PRESET =
+      UNREACHABLE_AFTER.isEmpty()
+          && Boolean.parseBoolean(System.getProperty("chaos.preset", "true"));
+  static final boolean RETRY_WRITES =
+      Boolean.parseBoolean(System.getProperty("chaos.retryWrites", "true"));
   static final Durability DURABILITY =
       Durability.valueOf(
           System.getProperty("chaos.durability", "replicated").toUpperCase(Locale.ROOT));

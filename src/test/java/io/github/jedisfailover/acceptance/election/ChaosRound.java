@@ -25,7 +25,8 @@ record ChaosRound(
     boolean snapshot) {
   /**
    * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
-   * replaces all JVMs. With {@code unreachableAfter}, the second loses the master's host.
+   * replaces all JVMs. With the preset or {@code unreachableAfter}, the second loses the master's
+   * host.
    */
   static ChaosRound draw(int number, Random random, boolean partitions) {
     boolean snapshot = random.nextInt(4) == 0;
@@ -33,7 +34,8 @@ record ChaosRound(
       List<ChaosFault> both = List.of(ChaosFault.KILL_LEADER, ChaosFault.KILL_MASTER);
       return new ChaosRound(both, 0, 0, true, snapshot);
     }
-    boolean detectsLostHosts = !ChaosApplication.UNREACHABLE_AFTER.isEmpty();
+    boolean detectsLostHosts =
+        ChaosApplication.PRESET || !ChaosApplication.UNREACHABLE_AFTER.isEmpty();
     if (number % 10 == 2 && partitions && detectsLostHosts) {
       return new ChaosRound(List.of(ChaosFault.ISOLATE_MASTER), 0, 0, true, snapshot);
     }

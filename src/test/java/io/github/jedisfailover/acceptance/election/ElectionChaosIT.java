@@ -36,21 +36,27 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * <p>{@code -Drounds=100} runs more rounds, and {@code -Dchaos.seed=2} runs other ones. {@code
  * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
- * server of embedded-redis. Partitions are left out unless the test has root and iptables. {@code
- * -Dchaos.unreachableAfter=3s} adds that setting, and raises {@code downAfter} from 1 s to 10 s.
- * {@code -Dchaos.preset=true} does the same through the preset {@code standard}, and sends two
- * thirds of the {@code RPUSH} and {@code INCR} commands in scripts.
+ * server of embedded-redis. Partitions are left out unless the test has root and iptables.
  *
- * <p>{@code -Dchaos.retryWrites=true} adds that setting, and a long run must then retry a write.
- * With {@code -Dchaos.durability=async}, writes may be lost, but none may be applied twice or
- * despite a refusal.
+ * <p>The clients use the preset {@code standard} with a {@code downAfter} of 10 s, and send two
+ * thirds of the {@code RPUSH} and {@code INCR} commands in scripts. With {@code
+ * -Dchaos.preset=false}, they send no scripts, and {@code downAfter} is 1 s. {@code
+ * -Dchaos.unreachableAfter=3s} replaces the preset with that setting, and keeps the 10 s.
+ *
+ * <p>The clients also use {@code retryWrites}, so a run of 30 rounds must retry a write. {@code
+ * -Dchaos.retryWrites=false} removes that setting. With {@code -Dchaos.durability=async}, writes
+ * may be lost, but none may be applied twice or despite a refusal.
  */
 @Tag("random")
+@Tag("chaos")
 class ElectionChaosIT {
   private static final long SEED = Seeds.option("chaos.seed", 0).orElse(8);
   private static final boolean CARRIED = "6.2".equals(System.getProperty("chaos.server"));
 
-  /** The writes are paced, so a crash often finds none in flight. */
+  /**
+   * The writes are paced, so a crash often finds none in flight. {@code .ci/long chaos} runs this
+   * many rounds.
+   */
   private static final int ENOUGH_FOR_A_RETRY = 30;
 
   /** Three new JVMs can take a minute to start on an overloaded machine. */

@@ -153,6 +153,7 @@ class EvictionIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"off", "all"})
+  @Tag("gate")
   void everyKindOfReadAtAReplicaCounts(String sharing) {
     String[] keys = {
       "plain", "many:1", "many:2", "raw", "view", "bounded", "session", "piped", "spring", "p:key"

@@ -7,12 +7,10 @@ import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A marker key counts as data, so it must not make an emptied master look intact. */
-@Tag("client")
 class MarkerElectionIT {
   @AutoClose private final ElectionStage stage = new ElectionStage(2);
 

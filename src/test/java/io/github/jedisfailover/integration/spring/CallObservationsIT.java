@@ -15,7 +15,6 @@ import io.micrometer.observation.ObservationRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +36,6 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Spring Boot records an observation for each call. */
-@Tag("spring")
 class CallObservationsIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(0);
 

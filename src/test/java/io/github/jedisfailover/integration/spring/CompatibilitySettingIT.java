@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +30,6 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
 /** The settings that {@code jedis-failover.compatibility} supplies, and its warnings. */
-@Tag("spring")
 class CompatibilitySettingIT {
   private static final String LETTUCE = "jedis-failover.compatibility=lettuce";
   private static final String TIMEOUT = "spring.data.redis.timeout";

@@ -12,7 +12,6 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +29,6 @@ import reactor.core.publisher.Mono;
  * Queries Boot's {@code redis} indicator during an outage. It names Boot's classes as text, so that
  * it runs on Boot 3 and 4.
  */
-@Tag("spring")
 class RedisHealthIT {
   private static final String BOOT = "org.springframework.boot.";
   private static final String BEAN = "redisHealthContributor";

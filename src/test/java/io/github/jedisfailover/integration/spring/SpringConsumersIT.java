@@ -8,7 +8,6 @@ import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +23,6 @@ import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
 
 /** Stream listeners beside the other calls of a Spring Boot application with the preset. */
-@Tag("spring")
 class SpringConsumersIT {
   @RegisterExtension static final SharedGroup GROUP = new SharedGroup(0);
 
