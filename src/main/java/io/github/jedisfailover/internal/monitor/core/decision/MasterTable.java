@@ -165,7 +165,7 @@ public record MasterTable(
     }
     if (master != null && isLostWithCopies(master)) {
       return decision(
-          Row.LOST_WITH_COPIES, promoted.or(() -> bestGuess(master)), wouldResyncFrom(master));
+          Row.LOST_WITH_COPIES, promoted.or(() -> bestGuess(master)), endangered(master));
     }
     if (reachability.down() || reachability.exited()) {
       return unreachable(promoted);
@@ -252,7 +252,7 @@ public record MasterTable(
         master.data().startup().appendOnly()
             && !master.isBlank()
             && candidates(m -> m.isAheadOf(master)).isEmpty();
-    return complete ? Optional.of(master) : replacement();
+    return complete ? Optional.of(master) : replacement().map(r -> newerThan(r, master).orElse(r));
   }
 
   /** Such a replica has the writes of the last second, which an append-only file may lack. */
@@ -263,9 +263,14 @@ public record MasterTable(
         && !member.isBlank();
   }
 
-  private List<ReplicationStatus> wouldResyncFrom(ReplicationStatus master) {
+  /** The nodes that would resynchronize from a node that may lack acknowledged writes. */
+  private List<ReplicationStatus> endangered(ReplicationStatus master) {
     boolean source = !isSameProcess(master) && !master.isDetached();
-    return members(m -> source && master.address().equals(m.upstream()));
+    List<ReplicationStatus> nodes = members(m -> source && master.address().equals(m.upstream()));
+    if (upstreamOf(master).flatMap(upstream -> newerThan(upstream, master)).isPresent()) {
+      nodes.add(master);
+    }
+    return nodes;
   }
 
   private Decision unreachable(Optional<ReplicationStatus> promoted) {
@@ -397,12 +402,17 @@ public record MasterTable(
             ? Optional.of(master)
             : upstreamOf(master).or(() -> Optional.of(master).filter(this::isFirstMaster));
     ReplicationStatus first = start.or(() -> PromotionRule.sentinelChoice(others)).orElse(master);
-    ReplicationStatus best =
+    ReplicationStatus usual =
         PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
+    Optional<ReplicationStatus> newer = newerThan(usual, master);
+    ReplicationStatus best = newer.orElse(usual);
     boolean restarted = !isSameProcess(master) && !unrecorded;
     boolean certain = start.isPresent() || master.isDetached() && !master.isBlank();
+    // The newer node remains the choice only while the master keeps its snapshot.
+    List<ReplicationStatus> needed =
+        newer.isPresent() && !best.equals(master) ? List.of(best, master) : List.of(best);
     List<ReplicationStatus> detach =
-        restarted && start.isPresent() && !best.info().linkUp() ? List.of(best) : List.of();
+        restarted && start.isPresent() && !best.info().linkUp() ? needed : List.of();
     if (isWaiting(certain ? MEMBER_WAIT_MILLIS : sentinelWait)) {
       return decision(Row.UNDECIDED, Optional.empty(), detach);
     }
@@ -412,6 +422,20 @@ public record MasterTable(
       return decision(Row.GUARDED, Optional.empty(), ahead);
     }
     return decision(Row.DEMOTED, Optional.of(best), detach);
+  }
+
+  /**
+   * Servers with fixed roles restart as replicas of the first master, which may have missed every
+   * write since a failover.
+   *
+   * @return the restarted master or a candidate that is ahead of it; empty unless the choice
+   *     predates the master's snapshot
+   */
+  private Optional<ReplicationStatus> newerThan(
+      ReplicationStatus choice, ReplicationStatus master) {
+    return !record.runId().isEmpty() && master.holdsRecordedSnapshot() && choice.predates(master)
+        ? Optional.of(PromotionRule.best(master, candidates(m -> true)))
+        : Optional.empty();
   }
 
   /** An interrupted first {@code settle} has recorded its choice, but has not promoted it yet. */

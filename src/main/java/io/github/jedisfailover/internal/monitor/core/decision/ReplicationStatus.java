@@ -159,6 +159,32 @@ public record ReplicationStatus(
     return !theirs.isEmpty() && comparable && position() > other.position();
   }
 
+  /** Whether it has restarted as a replica from a snapshot with the recorded replication ID. */
+  boolean holdsRecordedSnapshot() {
+    return !isMaster() && isUnsynced() && isOnRecordedId() && !isBlank();
+  }
+
+  /**
+   * Whether its data are older than the other node's snapshot with the recorded replication ID.
+   *
+   * <p>Another ID alone does not show that. A replica also loses the recorded ID if it loads an
+   * append-only file, or restarts as a master twice (once on Redis 6.2). A node that has replicated
+   * from the accepted master is therefore judged by its offset, if it has kept one. The record has
+   * no entry for a node that has moved.
+   */
+  boolean predates(ReplicationStatus snapshot) {
+    if (hasRecordedId() || isBlank()) {
+      return false;
+    }
+    GroupRecord.Member member = record.members().get(address);
+    if (member != null && member.role() != GroupRecord.Role.REPLICA) {
+      return true;
+    }
+    InfoReport.Startup startup = data().startup();
+    boolean lostOffset = startup.appendOnly() || isMaster() && startup.loaded() < 0;
+    return !lostOffset && (member == null || position() < snapshot.position());
+  }
+
   /** A master that restarted from a snapshot, or was promoted, counts where it branched off. */
   private boolean hasBranched() {
     return isMaster() && !data().former().isEmpty() && !isOnRecordedId();

@@ -307,8 +307,11 @@ public final class MasterRule {
     if (g.failingOver()
         && g.hasUnacceptedMaster()
         && g.term().decision().row() == MasterTable.Row.LOST_WITH_COPIES) {
-      note(
-          g, "It remains the master with its append-only file, because 'whenUncertain' is promote");
+      String outcome =
+          g.master().info().data().startup().appendOnly()
+              ? "It remains the master with its append-only file"
+              : "It remains the master with its snapshot";
+      note(g, outcome + ", because 'whenUncertain' is promote");
     }
     g.record(g.record().accept(g.master().address(), g.master().runId()));
     g.record(withMaster(g, g.record()));

@@ -520,6 +520,135 @@ class MasterTableTest {
     assertPromotes(Row.DEMOTED, REPLICA_2, REPLICA_2);
   }
 
+  private static TestNode snapshotReplica(NodeAddress address) {
+    return replica(address).replicaOf(REPLICA_1).restarted().loaded(7);
+  }
+
+  private static TestNode firstMaster(long savedOffset) {
+    return snapshotMaster(REPLICA_1, savedOffset).former("earlier", savedOffset);
+  }
+
+  /** The configured master has not replicated since the failover, and all nodes restart. */
+  private void restartWithFixedRoles() {
+    record = record.with(REPLICA_1, new Member(runId(REPLICA_1, 0), Role.FORMER, false));
+    master = snapshotReplica(MASTER);
+    members(firstMaster(500), snapshotReplica(REPLICA_2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {500, OFFSET, 9_000})
+  void row9KeepsTheRecordedSnapshotWhateverTheOffsetOfAnEarlierMaster(long offset) {
+    restartWithFixedRoles();
+    members(firstMaster(offset), snapshotReplica(REPLICA_2));
+    assertPromotes(Row.DEMOTED, MASTER, MASTER);
+    members(firstMaster(offset), snapshotReplica(REPLICA_2).id("copied").offset(offset).linked());
+    assertPromotes(Row.DEMOTED, MASTER, MASTER);
+    record = record.without(List.of(REPLICA_1)); // It has moved.
+    assertPromotes(Row.DEMOTED, MASTER, MASTER);
+  }
+
+  @Test
+  void row9KeepsTheRecordedSnapshotIfTheOlderNodeIsAReplica() {
+    restartWithFixedRoles();
+    members(snapshotReplica(REPLICA_1).replicaOf(MASTER).id("earlier").offset(9_000));
+    assertPromotes(Row.DEMOTED, MASTER);
+  }
+
+  @Test
+  void row9PrefersANodeWithMoreOfTheRecordedHistoryToTheSnapshot() {
+    restartWithFixedRoles();
+    members(firstMaster(500), snapshotReplica(REPLICA_2).offset(OFFSET + 1));
+    assertPromotes(Row.DEMOTED, REPLICA_2, REPLICA_2, MASTER);
+    members(snapshotMaster(REPLICA_1, OFFSET + 1));
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+  }
+
+  @Test
+  void row9JudgesARecordedReplicaWithAnotherIdByItsOffset() {
+    master = snapshotReplica(MASTER);
+    members(firstMaster(OFFSET - 1));
+    assertPromotes(Row.DEMOTED, MASTER, MASTER);
+    members(firstMaster(OFFSET + 1)); // It has restarted twice.
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+  }
+
+  @Test
+  void row9PassesOverANodeWithoutAnOffsetOnlyIfItHasNotReplicated() {
+    for (TestNode first :
+        List.of(aofMaster(REPLICA_1), emptyMaster(REPLICA_1).keys(7).loaded(-1))) {
+      restartWithFixedRoles();
+      members(first);
+      assertPromotes(Row.DEMOTED, MASTER, MASTER);
+      record = RECORD;
+      assertPromotes(Row.DEMOTED, REPLICA_1);
+      record = RECORD.without(List.of(REPLICA_1));
+      assertPromotes(Row.DEMOTED, REPLICA_1);
+    }
+  }
+
+  @Test
+  void row9DoesNotKeepAMasterThatIsBlankOrLacksTheRecordedHistory() {
+    restartWithFixedRoles();
+    master.emptied().loaded(0);
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+    master = snapshotReplica(MASTER).id("other");
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+  }
+
+  @Test
+  void row9StartsACacheEmptyDespiteALeftOverSnapshot() {
+    restartWithFixedRoles();
+    disablePersistence();
+    members(emptyMaster(REPLICA_1));
+    assertPromotes(Row.DEMOTED, REPLICA_1);
+  }
+
+  @Test
+  void theRecordedSnapshotUndoesNoManualPromotion() {
+    restartWithFixedRoles();
+    members(firstMaster(500), replica(REPLICA_2).offset(5).promoted());
+    assertPromotes(Row.PROMOTED_ELSEWHERE, REPLICA_2);
+    master = acceptedMaster().replicaOf(REPLICA_1).linkDown(-1);
+    members(firstMaster(500));
+    assertPromotes(Row.PROMOTED_ELSEWHERE, REPLICA_1);
+  }
+
+  @Test
+  void theRecordedSnapshotDoesNotUndoSettleOnAnOlderNode() {
+    master = snapshotMaster(MASTER, 500).former("earlier", 500);
+    record = record.accept(MASTER, runId(MASTER, 1));
+    members(snapshotReplica(REPLICA_2).replicaOf(MASTER));
+    assertOnly(Row.UNCHANGED);
+    master.replicaOf(CoreAction.Detach.NOBODY).linkDown(-1);
+    assertPromotes(Row.DEMOTED, MASTER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UNREACHABLE", "LOADING"})
+  void theRecordedSnapshotShortensNoWait(Absent state) {
+    restartWithFixedRoles();
+    absent = state;
+    members(snapshotReplica(REPLICA_2).id("earlier").offset(500));
+    assertOnly(Row.UNDECIDED); // A detached master would wait for only a second.
+    assertWaits(DOWN_AFTER + 20_000, Row.DEMOTED);
+    assertPromotes(Row.DEMOTED, MASTER);
+
+    members(firstMaster(500));
+    changedMillis = 0;
+    assertThat(decide().detach()).containsExactly(MASTER);
+    assertWaits(1_000, Row.DEMOTED);
+  }
+
+  @Test
+  void row2aProtectsTheRecordedSnapshotFromAnEarlierMaster() {
+    restartWithFixedRoles();
+    copies = true;
+    members(firstMaster(500));
+    assertThat(decide().detach()).containsExactly(MASTER);
+    settings = settings.with(MasterOption.PROMOTE_UNCERTAIN, 1);
+    assertPromotes(Row.LOST_WITH_COPIES, MASTER, MASTER);
+  }
+
   @Test
   void withoutARecordAnOldDumpDoesNotReplaceAMasterThatIsInUse() {
     record = GroupRecord.NONE;

@@ -8,6 +8,7 @@ public final class NodeData {
   public static final int DISK_KINDS = SimDisk.Kind.values().length;
 
   public static final int AOF = SimDisk.Kind.AOF.ordinal();
+  public static final int SNAPSHOT = SimDisk.Kind.RDB.ordinal();
 
   private final SimDisk disk = new SimDisk();
   private final Timeline root;

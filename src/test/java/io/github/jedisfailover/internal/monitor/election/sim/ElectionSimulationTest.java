@@ -27,6 +27,8 @@ class ElectionSimulationTest {
 
   private static final Seeds SLOW_SEEDS = Seeds.simulation(30, 200);
 
+  private static final Seeds FIXED_ROLE_SEEDS = Seeds.simulation(30, 200);
+
   /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
   private static final Map<Tally, Integer> CAPS =
       Map.ofEntries(
@@ -67,13 +69,15 @@ class ElectionSimulationTest {
     ADDRESSES,
     NAMES,
     SLOW,
-    RESTARTS;
+    RESTARTS,
+    FIXED_ROLES;
 
     RandomRun run(long seed, StringBuilder story) {
       return switch (this) {
         case ADDRESSES, NAMES -> new ElectionRun(seed, this == NAMES, story);
         case SLOW -> ElectionRun.slow(seed, story);
         case RESTARTS -> new RestartRun(seed, story);
+        case FIXED_ROLES -> new FixedRolesRun(seed, story);
       };
     }
   }
@@ -156,6 +160,17 @@ class ElectionSimulationTest {
                       seeds * 10));
               assertCapped(sums, RESTART_CAPS, seeds);
             });
+  }
+
+  @Test
+  @Tag("random")
+  void keepsSavedWritesOnServersWithFixedRoles() {
+    play(Kind.FIXED_ROLES, FIXED_ROLE_SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds ->
+                assertAtLeast(
+                    sums, Map.of(Tally.FAILOVERS, seeds, Tally.DEMANDED_RECOVERIES, seeds)));
   }
 
   private Seeds.Range play(Kind kind, Seeds seeds) {

@@ -23,6 +23,12 @@ final class Replication {
   /** Whether the node's data came from a server outside the group. */
   boolean hasCopiedStranger;
 
+  /** Whether every master rejects this node's attempts to replicate. */
+  boolean lacksMasterauth;
+
+  /** The node's {@code repl-diskless-sync-delay}. */
+  int syncDelayMillis;
+
   private final ElectionWorld world;
   private final SimClock clock;
   private final SimNode node;
@@ -163,7 +169,8 @@ final class Replication {
         || target.stoppedUntil > clock.now) {
       return;
     }
-    if (target.foreign && world.hasReplicationUser
+    if (lacksMasterauth
+        || target.foreign && world.hasReplicationUser
         || !target.isRunning()
         || !target.isMaster() && !target.replication.up) {
       connectAt = clock.now + RETRY_MILLIS;
@@ -174,7 +181,7 @@ final class Replication {
     up = knowsOffset && node.data.continueFrom(target.data);
     if (!up) {
       target.data.prepareFullSync(clock.newId());
-      syncedAt = clock.now + clock.between(30, 400);
+      syncedAt = clock.now + target.replication.syncDelayMillis + clock.between(30, 400);
     }
   }
 

@@ -7,7 +7,7 @@ enum Tally {
   RECOVERIES,
   /** Elections without some member, whose majority needed the files of restarted nodes. */
   SAVED_ELECTIONS,
-  /** Recoveries that were demanded while a member was still down. */
+  /** Recoveries that were demanded while a member was still down, or with fixed roles. */
   DEMANDED_RECOVERIES,
   /** Rewrites that blocked their server for at least a second. */
   SLOW_REWRITES,
