@@ -6,9 +6,12 @@ import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.util.IOUtils;
 
 /**
  * A Spring Data connection over the failover client. It has something to close only after a
@@ -20,6 +23,8 @@ import redis.clients.jedis.UnifiedJedis;
  */
 @NullMarked
 final class FailoverConnection extends CorrectedConnection {
+  private static final Logger log = LoggerFactory.getLogger(FailoverConnection.class);
+
   private boolean needsClosing;
   private boolean closed;
   private @Nullable CommandEdit edit;
@@ -53,8 +58,18 @@ final class FailoverConnection extends CorrectedConnection {
   @Override
   protected void doClose() {
     closed = true;
-    if (needsClosing) {
+    if (!needsClosing) {
+      return;
+    }
+    try {
       super.doClose();
+    } catch (RuntimeException e) { // Only the pipeline throws, and a template ignores that.
+      log.warn(
+          "A connection was closed with an open pipeline, whose commands may not have been applied ({}). To handle such failures, call closePipeline() first",
+          e.toString());
+      // Spring Data has skipped the connection that WATCH holds.
+      IOUtils.closeQuietly(getTransaction());
+      throw e;
     }
   }
 

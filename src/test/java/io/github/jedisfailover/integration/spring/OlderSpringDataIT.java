@@ -35,7 +35,7 @@ class OlderSpringDataIT {
 
   @ParameterizedTest
   @ValueSource(strings = {BootBuild.BOOT_3, "4.0.0", BootBuild.BOOT_4})
-  void theCacheWriterHasNoUnknownMethod(String version) throws Exception {
-    BootTests.run(directory, version, CacheWriterMethodTest.class);
+  void theCacheWriterAndOpenPipelinesWorkOnEachVersion(String version) throws Exception {
+    BootTests.run(directory, version, CacheWriterMethodTest.class, OpenPipelineIT.class);
   }
 }

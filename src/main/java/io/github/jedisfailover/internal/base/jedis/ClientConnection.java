@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.internal.base.jedis.pipeline.OpenPipeline;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -44,9 +45,12 @@ final class ClientConnection extends Connection {
       STATEFUL.stream().map(ClientConnection::name).collect(Collectors.toSet());
 
   private final UnifiedJedis client;
+  private final OpenPipeline pipeline = new OpenPipeline();
   private @Nullable CommandArguments unsent; // The client runs it when its reply is read.
   private @Nullable Connection borrowed;
   private int pendingReplies;
+  private boolean queueing;
+  private Runnable sync = () -> {};
   private @Nullable CommandEdit edit;
 
   ClientConnection(UnifiedJedis client) {
@@ -102,6 +106,11 @@ final class ClientConnection extends Connection {
     }
   }
 
+  /** Sets the action that completes the responses of a pipeline that is open at the close. */
+  void syncAtClose(Runnable action) {
+    sync = action;
+  }
+
   void edit(@Nullable CommandEdit next) {
     edit = next;
   }
@@ -142,9 +151,19 @@ final class ClientConnection extends Connection {
     if (goesToClient(command)) {
       unsent = command;
     } else {
-      borrowed().sendCommand(command);
+      try {
+        borrowed().sendCommand(command);
+      } catch (RuntimeException | Error e) {
+        if (isBroken()) {
+          pipeline.clear();
+        }
+        throw e;
+      }
     }
     pendingReplies++;
+    ProtocolCommand name = command.getCommand();
+    queueing = name == Command.MULTI || queueing && name != Command.EXEC && name != Command.DISCARD;
+    pipeline.sent(queueing);
   }
 
   /** Does nothing, because the borrowed connection flushes before it reads. */
@@ -154,12 +173,13 @@ final class ClientConnection extends Connection {
   @Override
   protected @Nullable Object readProtocolWithCheckingBroken() {
     pendingReplies--;
+    pipeline.requested(1);
     if (borrowed instanceof TransactionConnection transaction) {
       try {
         return ExecConnection.passTo(used -> borrowed = used, transaction::getOne);
       } finally {
         if (borrowed instanceof TransactionConnection && !borrowed.isConnected()) {
-          close(); // Without a successful EXEC, later commands go to the client again.
+          release(); // Without a successful EXEC, later commands go to the client again.
         }
       }
     }
@@ -177,10 +197,11 @@ final class ClientConnection extends Connection {
     if (!(borrowed instanceof ReplayingConnection replaying)) {
       return super.getMany(count);
     }
-    List<Object> replies = borrowed().getMany(count);
+    pipeline.requested(count);
+    List<Object> replies = pipeline.received(borrowed().getMany(count));
     pendingReplies -= count;
     if (pendingReplies == 0 && replaying.isSuperseded()) {
-      close(); // Later commands go to the client again, and see the replayed writes.
+      release(); // Later commands go to the client again, and see the replayed writes.
     }
     return replies;
   }
@@ -218,11 +239,21 @@ final class ClientConnection extends Connection {
 
   @Override
   public void close() {
+    try {
+      pipeline.finish(this, sync);
+    } finally {
+      release();
+    }
+  }
+
+  private void release() {
     Connection last = borrowed;
     boolean unread = pendingReplies != 0;
     borrowed = null;
     unsent = null;
     pendingReplies = 0;
+    queueing = false;
+    pipeline.clear();
     if (last == null) {
       return;
     }

@@ -42,7 +42,9 @@ public final class JedisOverClient extends Jedis {
   @Override
   public Pipeline pipelined() {
     ((ClientConnection) connection).borrowed();
-    return super.pipelined();
+    Pipeline opened = super.pipelined();
+    ((ClientConnection) connection).syncAtClose(opened::sync);
+    return opened;
   }
 
   @Override

@@ -147,6 +147,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     }
     lent.lent.set(true);
     lent.connection.held();
+    lent.connection.lentToApplication();
     BorrowerDurableWrites.guard(context, lent.node, lent.connection);
     return jedis;
   }
@@ -157,7 +158,14 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
    * @return whether it was lent: false if it is given back twice
    */
   public boolean isBack(Jedis jedis) {
+    finishPipeline(jedis);
     return jedis instanceof LentJedis known && known.lent.compareAndSet(true, false);
+  }
+
+  private static void finishPipeline(Jedis jedis) {
+    if (jedis instanceof LentJedis known) {
+      known.connection.finishPipeline(known::resetState);
+    }
   }
 
   /** Works like {@code NodePool.announceReturn} for an object that was lent. */
@@ -169,8 +177,9 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
   /** Makes an object ready to be given back by a user who has done with it. Never throws. */
   public void settle(Jedis jedis) {
     try {
+      finishPipeline(jedis);
       jedis.resetState();
-      if (jedis instanceof LentJedis lent && lent.node.isDemoted()) {
+      if (jedis instanceof LentJedis lent && (lent.node.isDemoted() || lent.isBroken())) {
         discard(jedis);
       }
     } catch (RuntimeException e) {
@@ -181,6 +190,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
 
   /** Has its socket closed, so that it is never lent again, and the node looked at if it failed. */
   public void discard(Jedis jedis) {
+    finishPipeline(jedis);
     if (jedis instanceof LentJedis lent) {
       boolean refused = lent.node.isDemoted();
       boolean failed = (refused || lent.isBroken()) && !lent.node.isRetired();

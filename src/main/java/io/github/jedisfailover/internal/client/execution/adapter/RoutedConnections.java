@@ -71,6 +71,7 @@ public final class RoutedConnections implements ConnectionProvider {
 
   /** Applies the durability to a connection whose borrower sends its own commands. */
   public NodeConnection forBorrower(NodeConnection lent) {
+    lent.lentToApplication();
     BorrowerDurableWrites.guard(context, NodePool.lenderOf(lent), lent);
     return lent;
   }

@@ -64,6 +64,7 @@ public final class DirtyState {
   }
 
   private boolean lasting;
+  private boolean irregular;
   private boolean selected;
   private boolean watching;
   private boolean queueing;
@@ -107,6 +108,7 @@ public final class DirtyState {
       case LASTS, UNSUBSCRIBES -> lasting = true;
       case SUBSCRIBES -> {
         lasting = true;
+        irregular = true;
         onSubscribe.run();
       }
       case SELECTS -> selected = true;
@@ -117,18 +119,27 @@ public final class DirtyState {
         queueing = false;
         watching = false;
       }
-      case BY_OPTION -> lasting |= changesReplies(command);
+      case BY_OPTION -> {
+        String option = option(command);
+        lasting |= OPTIONS.contains(option);
+        irregular |= "REPLY".equals(option);
+      }
     }
   }
 
-  private static boolean changesReplies(CommandArguments client) {
+  private static String option(CommandArguments client) {
     int index = 0;
     for (Rawable argument : client) {
       if (index++ == 1) { // Index 0 is the command's name.
-        return OPTIONS.contains(upper(argument.getRaw()));
+        return upper(argument.getRaw());
       }
     }
-    return false;
+    return "";
+  }
+
+  /** Returns false after a subscription or {@code CLIENT REPLY}. */
+  boolean hasOneReplyPerCommand() {
+    return !irregular;
   }
 
   /** Returns whether the connection must be closed instead of being reused. */

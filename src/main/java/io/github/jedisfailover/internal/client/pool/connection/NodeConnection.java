@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.base.jedis.PubSubPushes;
 import io.github.jedisfailover.internal.base.jedis.ReplayingConnection;
 import io.github.jedisfailover.internal.base.jedis.ReplyParser;
+import io.github.jedisfailover.internal.base.jedis.pipeline.OpenPipeline;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
@@ -59,6 +60,8 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private final ServerIdentity server;
   private final ReplyParser.Pushes strayPushes = this::isStray;
   private final PiggybackCommands questions = new PiggybackCommands(this);
+  private final OpenPipeline pipeline = new OpenPipeline();
+  private Thread borrower; // null unless the application holds the connection
   private PendingCommands transcript; // null if nobody wants to know
   private boolean replied; // only touched by the borrower
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
@@ -126,6 +129,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     if (CallerInterrupt.caused(failure)) {
       closedByInterrupt = true;
     }
+    pipeline.clear();
     socket.failed(failure);
     return failure;
   }
@@ -287,6 +291,37 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     }
   }
 
+  /** Until the connection is returned, closing it delivers an open pipeline. */
+  public void lentToApplication() {
+    borrower = Thread.currentThread();
+    pipeline.clear();
+  }
+
+  /** See {@link OpenPipeline#finish}. A failure closes the socket. */
+  public void finishPipeline(Runnable sync) {
+    if (borrower != null && leftovers.hasOneReplyPerCommand() && !pipeline.finish(this, sync)) {
+      cut();
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      finishPipeline(() -> {});
+    } finally {
+      super.close();
+    }
+  }
+
+  /** Another thread disconnects to abort the borrower's call, so it must not wait for replies. */
+  @Override
+  public void disconnect() {
+    if (Thread.currentThread().equals(borrower)) {
+      finishPipeline(() -> {});
+    }
+    super.disconnect();
+  }
+
   /** Reduces the bookkeeping for each command of a pipeline, until {@link #endBatch}. */
   public void beginBatch(int size, boolean readOnly) {
     if (transcript != null) {
@@ -343,6 +378,9 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
 
   @Override
   protected Object readProtocolWithCheckingBroken() {
+    if (borrower != null && !inMany) {
+      pipeline.requested(1);
+    }
     if (isSuperseded()) {
       throw new JedisConnectionException("The connection's master was demoted during a pipeline");
     }
@@ -551,8 +589,10 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
 
   @Override
   public List<Object> getMany(int count) {
+    pipeline.requested(count);
     try {
-      return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
+      return pipeline.received(
+          checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count)));
     } catch (RuntimeException | Error e) {
       unanswered = null;
       setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
@@ -577,6 +617,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
       }
     } catch (RuntimeException | Error e) {
       unanswered = null;
+      pipeline.clear();
       setBroken(); // These replies are lost, and later ones would take their places.
       throw e;
     }
@@ -616,6 +657,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     }
     if (isSuperseded()) {
       unanswered.sends(command);
+      pipeline.sent(false);
       return;
     }
     leftovers.sent(command);
@@ -639,12 +681,16 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     try {
       write(command, hidesFromAgents(command));
     } catch (RuntimeException | Error e) {
+      pipeline.clear();
       setBroken(); // the next command would follow a half one
       throw e;
     } finally {
       InterruptFlag.restore(interrupted);
     }
     questions.afterSending(command);
+    if (borrower != null) {
+      pipeline.sent(leftovers.isQueueing());
+    }
   }
 
   @Override
@@ -662,6 +708,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
       setBroken();
       throw recorded(e);
     } catch (RuntimeException | Error e) {
+      pipeline.clear();
       setBroken(); // what is left would go out with the next command
       throw e;
     } finally {
@@ -715,6 +762,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
    * @return whether it was lent: false if it is given back twice
    */
   public boolean isBack() {
+    borrower = null;
     writingSince = 0;
     endProtection();
     socket.limitWrites(0);
