@@ -1,7 +1,9 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.text.CertificateHint;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.SentinelAsNode;
+import io.github.jedisfailover.internal.base.tls.TlsRefusalException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -77,6 +79,9 @@ public final class Connections {
     String message = String.valueOf(deepest.getMessage()).split(", with args beginning with", 2)[0];
     if (deepest instanceof CertificateExpiredException) {
       return "its certificate has expired, " + message; // which is a date alone
+    }
+    if (e instanceof TlsRefusalException) {
+      return message + CertificateHint.CAUSE;
     }
     return deepest instanceof CertificateException
         ? "its certificate was rejected, " + message

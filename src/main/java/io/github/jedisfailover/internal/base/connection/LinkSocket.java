@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.tls.TlsRefusalException;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +82,9 @@ public final class LinkSocket {
               : new Connection(new OneSocket(), config);
       greeting.accept(connection);
       return connection;
+    } catch (JedisConnectionException e) {
+      Dialer.close(current);
+      throw TlsRefusalException.classify(e);
     } catch (JedisException | Error e) {
       Dialer.close(current);
       throw e;

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
+import io.github.jedisfailover.internal.base.text.CertificateHint;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -38,6 +39,10 @@ record ServerDiagnosis(
 
   ServerDiagnosis(NodeAddress server, State state, String text) {
     this(server, state, text, "", null, Set.of());
+  }
+
+  boolean mayNeedCertificate() {
+    return state == State.UNREACHABLE && CertificateHint.isIn(text);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
+import io.github.jedisfailover.internal.base.text.CertificateHint;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
@@ -152,20 +153,33 @@ public final class StartupDiagnosis {
           "List the ports of the %ss (usually 26379) in '%s'"
               .formatted(remote.noun(), remote.setting()));
     }
-    if (all(shownMonitors, State.UNREACHABLE)) {
+    if (shownMonitors.stream().anyMatch(ServerDiagnosis::mayNeedCertificate)) {
+      advice.add(CertificateHint.advice(remote.embedded() ? "'voterTls.keyStore'" : "'keyStore'"));
+    }
+    if (shownNodes.stream().anyMatch(ServerDiagnosis::mayNeedCertificate)
+        || shownMonitors.stream()
+            .anyMatch(m -> m.state() == State.MASTER && CertificateHint.isIn(m.text()))) {
+      advice.add(CertificateHint.advice("'keyStore'"));
+    }
+    if (mayBeDown(shownMonitors)) {
       advice.add(
           remote.embedded()
               ? "This client runs no monitor because 'listen' is not set. Set 'listen' in the"
                   + " applications that should run the monitors, or start those applications first"
               : "Check the addresses in 'sentinels' and that the Sentinels are running");
     }
-    if (all(shownNodes, State.UNREACHABLE)) {
+    if (mayBeDown(shownNodes)) {
       advice.add("Check the addresses in 'nodes' and that Redis is running");
     }
     if (masters() > 1 && count(monitors, State.MASTER) == 0) {
       advice.add("Several nodes are masters. Make all but one of them replicas with REPLICAOF");
     }
-    return advice;
+    return advice.stream().distinct().toList();
+  }
+
+  private static boolean mayBeDown(List<ServerDiagnosis> servers) {
+    return all(servers, State.UNREACHABLE)
+        && !servers.stream().allMatch(ServerDiagnosis::mayNeedCertificate);
   }
 
   /** Two addresses may lead to the same server. */

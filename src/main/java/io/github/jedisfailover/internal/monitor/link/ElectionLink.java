@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
+import io.github.jedisfailover.internal.base.tls.TlsRefusalException;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
@@ -66,16 +67,19 @@ final class ElectionLink {
   /** Returns when the connection has ended. */
   void run() {
     Connection connection = null;
+    boolean answered = false;
     try {
       connection = socket.connect();
       for (Optional<ElectionAction> next = take(); next.isPresent(); next = take()) {
         carryOut(connection, next.get());
+        answered = true;
       }
       for (NodeDialogue dialogue : dialogues.values()) {
         dialogue.sayLastWords(connection);
       }
     } catch (JedisException e) {
-      reason = Connections.reason(e);
+      // With TLS 1.3, only the first command shows that the server has refused the client.
+      reason = Connections.reason(answered ? e : TlsRefusalException.classify(e));
       sign = connection == null ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
     } catch (RuntimeException | Error e) {
       reason = e.toString();

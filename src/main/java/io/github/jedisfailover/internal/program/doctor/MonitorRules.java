@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.CertificateHint;
 import io.github.jedisfailover.internal.base.text.Problem;
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
@@ -85,10 +86,12 @@ final class MonitorRules {
                 + (facts.watching().isEmpty() || facts.lacksVotes()
                     ? ""
                     : " Enough other monitors can vote for a failover."),
-            "Start the application that hosts it. If its host is permanently lost,"
-                + " replace the monitor (see runbook.md#too-few-monitors-are-left in the"
-                + " manual)."
-                + facts.forgettingSentinels());
+            CertificateHint.optionOr(
+                monitor.problem(),
+                "Start the application that hosts it. If its host is permanently lost,"
+                    + " replace the monitor (see runbook.md#too-few-monitors-are-left in the"
+                    + " manual)."
+                    + facts.forgettingSentinels()));
   }
 
   /** What they found out ahead of the next failover. */

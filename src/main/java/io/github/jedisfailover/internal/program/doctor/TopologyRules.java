@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.CertificateHint;
 import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -79,7 +80,10 @@ final class TopologyRules {
                         Rule.NODE_SILENT,
                         List.of(n.address()),
                         "The node is unreachable (" + n.problem() + ").",
-                        "Start the server, or check the network." + facts.forgetting(n.address())));
+                        CertificateHint.optionOr(
+                            n.problem(),
+                            "Start the server, or check the network."
+                                + facts.forgetting(n.address()))));
   }
 
   private static Finding unreachable(Facts facts, NodeFacts node) {
