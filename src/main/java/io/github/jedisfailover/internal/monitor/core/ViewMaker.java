@@ -167,7 +167,7 @@ final class ViewMaker {
     add(flags, disconnected(g.master()), "disconnected");
     add(flags, g.failingOver(), "failover_in_progress");
     add(flags, g.failover().isForced(), "force_failover");
-    add(flags, g.master().progress().scriptKillSent(), "script_kill_sent");
+    add(flags, g.master().link.script.killSent(), "script_kill_sent");
     add(flags, g.master().process().isRebooting(), "master_reboot");
     return String.join(",", flags);
   }
@@ -181,7 +181,7 @@ final class ViewMaker {
     add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.SENT, "reconf_sent");
     add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.IN_PROGRESS, "reconf_inprog");
     add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.DONE, "reconf_done");
-    add(flags, r.progress().scriptKillSent(), "script_kill_sent");
+    add(flags, r.link.script.killSent(), "script_kill_sent");
     return String.join(",", flags);
   }
 

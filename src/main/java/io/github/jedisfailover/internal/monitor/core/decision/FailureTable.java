@@ -59,6 +59,15 @@ public record FailureTable(
     WAIT
   }
 
+  /** What the master's {@code BUSY} replies show. */
+  public enum Script {
+    NONE,
+    /** A script is running, and a failover waits to see whether a kill ends it. */
+    MAY_END,
+    /** A script is running, and a failover does not wait for it. */
+    CONTINUES
+  }
+
   /**
    * What the monitor sees of the master.
    *
@@ -83,7 +92,8 @@ public record FailureTable(
       long refusingMillis,
       long unansweredMillis,
       long lifelessMillis,
-      int failedDials) {}
+      int failedDials,
+      Script script) {}
 
   /** The state of one replica's link to the master. */
   public enum Link {
@@ -165,12 +175,27 @@ public record FailureTable(
     if (isUnreachable() && !isSilent() && replicas.areUnlinked() && !replicas.links().isEmpty()) {
       return Verdict.UNREACHABLE;
     }
-    return isSilent() && (!elected || replicas.areUnlinked()) ? Verdict.HUNG : Verdict.WAIT;
+    boolean confirmed = !elected || runsScript() || replicas.areUnlinked();
+    return isSilent() && confirmed ? Verdict.HUNG : Verdict.WAIT;
   }
 
   /** Whether the master is subjectively down, as in Sentinel. */
   public boolean isSilent() {
+    return isOverdue() && master.script() != Script.MAY_END;
+  }
+
+  /** Whether the master has sent no valid reply for {@code downAfter}. */
+  public boolean isOverdue() {
     return master.unansweredMillis() > settings.downAfterMillis();
+  }
+
+  /**
+   * A master that replies {@code BUSY} serves no client, whatever its replicas receive. Their links
+   * must stay open. With a password, a reconnecting replica first gets {@code BUSY} for {@code
+   * PSYNC}, and then loops on {@code SYNC} ({@code syncWithMaster} in replication.c).
+   */
+  private boolean runsScript() {
+    return master.script() != Script.NONE;
   }
 
   /** With {@code restartGrace}, the operator prefers to wait for the master's return. */
@@ -226,6 +251,7 @@ public record FailureTable(
   /** A quorum of voters replaces a master that only the replicas reach, as Sentinels do. */
   private boolean isAlive() {
     return elected
+        && !runsScript()
         && (isSilent() || isUnreachable())
         && (master.rejects() || replicas.heardMillis() <= limitMillis());
   }
@@ -258,12 +284,13 @@ public record FailureTable(
     return elected
         && (isSilent() || isUnreachable() || hasStoppedListening())
         && !isAlive()
+        && !runsScript()
         && !replicas.links().contains(Link.PENDING);
   }
 
   /** Whether clients get no more leases. They then expire by the time of the verdict. */
   public boolean suspects() {
-    return isWithinOneLease(replicas.heardMillis())
+    return isWithinOneLease(runsScript() ? Long.MAX_VALUE : replicas.heardMillis())
         || mayHaveExited() && replicas.haveLostTheMaster()
         || hasStoppedListening() && replicas.cannotReachTheMaster();
   }

@@ -96,6 +96,8 @@ public sealed interface CoreInput {
       REFUSED,
       /** The server has rejected the credentials, or has reached {@code maxclients}. */
       REJECTED,
+      /** The server has replied that it is running a script. */
+      BUSY,
       /** Nothing: it was silent, or we have cut the connection ourselves. */
       NONE;
 
@@ -105,7 +107,7 @@ public sealed interface CoreInput {
                 || error.contains("WRONGPASS")
                 || error.contains("max number of clients")
             ? REJECTED
-            : NONE;
+            : error.contains("BUSY ") ? BUSY : NONE;
       }
     }
 

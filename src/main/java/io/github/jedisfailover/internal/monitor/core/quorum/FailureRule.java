@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.quorum;
 
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable.Verdict;
+import io.github.jedisfailover.internal.monitor.core.decision.ScriptSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -50,9 +51,25 @@ public final class FailureRule {
             refusing ? m.link.silence(s.now) : 0,
             unanswered,
             s.now - host.aliveAt(),
-            host.failedDials());
+            host.failedDials(),
+            script(s, g));
     return new FailureTable(
         g.settings, s.departures, s.elected, master, FailureTable.Replicas.NOT_ASKED);
+  }
+
+  /**
+   * A {@code BUSY} reply withdraws no verdict on which a failover may rest, because an aborted
+   * failover delays the next one.
+   */
+  private static FailureTable.Script script(CoreState s, Group g) {
+    ScriptSigns script = g.master().link.script;
+    boolean running = script.isRunning(s.now);
+    boolean mayEnd = script.killSent() ? script.awaitsKill(s.now) : running;
+    boolean decided = s.elected ? g.term().isObjectivelyDown() : g.term().isSilent();
+    if (mayEnd && !decided && s.departures.livingMaster()) {
+      return FailureTable.Script.MAY_END;
+    }
+    return running ? FailureTable.Script.CONTINUES : FailureTable.Script.NONE;
   }
 
   /**

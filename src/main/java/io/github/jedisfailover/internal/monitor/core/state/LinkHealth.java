@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.monitor.core.decision.ScriptSigns;
+
 /**
  * When a far end last gave a sign of life. {@code actPing} is the time of the oldest unanswered
  * PING, as Sentinel's {@code act_ping_time}: it survives reconnects and only a valid reply clears
@@ -13,6 +15,7 @@ public final class LinkHealth {
   private long lostAt; // or when it was first asked for
   private long actPing;
   private boolean pingUnsent;
+  private long pingQueuedMillis;
   private long lastPing = NEVER;
   private long lastPong;
   private long lastAvail;
@@ -23,6 +26,7 @@ public final class LinkHealth {
   private long refusesWritesSince = NEVER;
 
   public final HostSigns host;
+  public final ScriptSigns script = new ScriptSigns();
 
   LinkHealth(long now) {
     host = new HostSigns(now);
@@ -36,6 +40,8 @@ public final class LinkHealth {
     pingUnsent = false;
     lastPong = now;
     lastAvail = now;
+    pingQueuedMillis = 0;
+    script.reset();
   }
 
   /** Remembers a silence longer than {@code limit} across a {@link #reset}, until it answers. */
@@ -113,6 +119,7 @@ public final class LinkHealth {
   public void pingSent(long now) {
     if (pingUnsent) {
       pingUnsent = false;
+      pingQueuedMillis = now - actPing;
       actPing = now;
     }
   }
@@ -124,7 +131,16 @@ public final class LinkHealth {
       unresponsive = false;
       actPing = NEVER;
       pingUnsent = false;
+      pingQueuedMillis = 0;
+      script.reset();
     }
+  }
+
+  /** The script has also blocked the request before the PING, so that wait counts as silence. */
+  public void repliedBusy(String reply, long now) {
+    script.busy(reply, now);
+    actPing -= pingQueuedMillis;
+    pingQueuedMillis = 0;
   }
 
   /** What the last reply to PING showed of a Redis node. */

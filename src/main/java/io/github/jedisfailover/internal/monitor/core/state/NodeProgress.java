@@ -19,7 +19,6 @@ public final class NodeProgress {
   private long commandedAt = NEVER;
   private boolean down;
   private long downSince = NEVER;
-  private boolean scriptKillSent;
   private long masterAsked = -1;
   private boolean leftAlone;
 
@@ -100,15 +99,6 @@ public final class NodeProgress {
 
   public void markUp() {
     down = false;
-    scriptKillSent = false;
-  }
-
-  public boolean scriptKillSent() {
-    return scriptKillSent;
-  }
-
-  public void killScript() {
-    scriptKillSent = true;
   }
 
   /** The number of the last INFO request to the master before its current process was seen. */

@@ -18,6 +18,9 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 
 /** What comes of links: up, down, pings and their answers, and connections that only seem to be. */
 public final class LinkRule {
+  /** A failover waits for the replies that follow a {@code SCRIPT KILL}. */
+  private static final long PING_AFTER_KILL_MILLIS = 50;
+
   private final CoreState s;
   private final InfoRule infos;
   private final HelloRule hellos;
@@ -87,6 +90,11 @@ public final class LinkRule {
         String payload = Texts.node(g, n) + " #" + in.reason();
         s.report(g, CoreAction.Level.DEBUG, "-cmd-link-reconnection", payload);
       }
+      if (in.sign() == CoreInput.LinkDown.Sign.BUSY) {
+        n.link.repliedBusy(in.reason(), s.now);
+      } else {
+        n.link.script.lostContact();
+      }
       g.failover().linkLost(n);
     } else if (input instanceof CoreInput.Pong in) {
       pong(n, in);
@@ -115,9 +123,8 @@ public final class LinkRule {
     }
     if (refusesWrites || pong) {
       n.process().endReboot(); // it has loaded its data
-    } else if (error == ServerError.BUSY && n.sDown() && !n.progress().scriptKillSent()) {
-      n.progress().killScript();
-      s.act(new CoreAction.KillScript(n.target, in.reply().contains("FUNCTION KILL")));
+    } else if (error == ServerError.BUSY) {
+      n.link.repliedBusy(in.reply(), s.now);
     }
   }
 
@@ -132,7 +139,12 @@ public final class LinkRule {
   public void pingNodes(Group g) {
     long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
     long master = masterPingPeriod(g);
-    g.nodes().forEach(n -> pingIfDue(n.link, n.target, n == g.master() ? master : often));
+    for (WatchedNode n : g.nodes()) {
+      ScriptKillRule.killIfDue(s, g, n);
+      long period = n == g.master() ? master : often;
+      pingIfDue(
+          n.link, n.target, n.link.script.awaitsKill(s.now) ? PING_AFTER_KILL_MILLIS : period);
+    }
   }
 
   long masterPingPeriod(Group g) {

@@ -25,6 +25,9 @@ final class LeaderLink {
   private static final long RETRY_MILLIS = 100;
   private static final long CHECK_MILLIS = 1_000;
 
+  /** While a script prevents the seizure, these attempts take the place of pings. */
+  private static final long BUSY_RETRY_MILLIS = 250;
+
   /** A promoted node saves its role with the commit that follows, or else after this time. */
   private static final long REWRITE_DELAY_MILLIS = 50;
 
@@ -117,7 +120,9 @@ final class LeaderLink {
   void lost(ElectionInput.LinkLost loss) {
     failures = isJoined() ? 0 : failures + 1;
     boolean refused = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
-    if (failures >= CoreInput.LinkDown.SOON || refused && refuses) {
+    if (loss.sign() == CoreInput.LinkDown.Sign.BUSY) {
+      connectAt = context.now() + BUSY_RETRY_MILLIS;
+    } else if (failures >= CoreInput.LinkDown.SOON || refused && refuses) {
       connectAt =
           context.now()
               + (refused || loss.sign() == CoreInput.LinkDown.Sign.CLOSED

@@ -56,6 +56,10 @@ class FailureTableTest {
           none              | UNKNOWN | 9000   | 30    | DOWN          | WAIT            | WAIT
           none              | OPEN    | 30001  | 0     | DOWN          | HUNG            | HUNG
           none              | OPEN    | 30001  | 0     | QUIET         | WAIT            | HUNG
+          script            | OPEN    | 30000  | 0     | QUIET         | WAIT            | WAIT
+          script            | OPEN    | 30001  | 0     | QUIET         | HUNG            | HUNG
+          script heard      | OPEN    | 30001  | 0     | SYNCING       | HUNG            | HUNG
+          killing           | OPEN    | 30001  | 0     | DOWN          | WAIT            | WAIT
           """)
   void theFirstMatchingRowApplies(
       String signs,
@@ -75,7 +79,12 @@ class FailureTableTest {
             signs.contains("deaf") ? millis : 0,
             millis,
             millis,
-            dials);
+            dials,
+            signs.contains("killing")
+                ? FailureTable.Script.MAY_END
+                : signs.contains("script")
+                    ? FailureTable.Script.CONTINUES
+                    : FailureTable.Script.NONE);
     FailureTable.Replicas replicas =
         new FailureTable.Replicas(
             Stream.of(links.replace("CUT", "NOT_RECONNECTED").split(" "))
@@ -99,7 +108,8 @@ class FailureTableTest {
 
   private static FailureTable.Verdict atShutdown(MasterSettings settings, Departures departures) {
     FailureTable.Master master =
-        new FailureTable.Master(true, false, false, false, IdleConnection.OPEN, 0, 0, 0, 0);
+        new FailureTable.Master(
+            true, false, false, false, IdleConnection.OPEN, 0, 0, 0, 0, FailureTable.Script.NONE);
     return new FailureTable(
             settings, departures, false, master, new FailureTable.Replicas(Set.of(), 0, true))
         .verdict();

@@ -1,0 +1,137 @@
+package io.github.jedisfailover.acceptance.stalls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.testing.Access;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Protocol.Command;
+
+/** Another program runs an endless script on a master that has a password. */
+@NeedsRedis7("functions")
+class EndlessScriptIT {
+  private static final Access ACCESS = Access.password("secret");
+  private static final Duration DOWN_AFTER = Duration.ofSeconds(2);
+
+  private final ElectionStage stage = new ElectionStage(ACCESS, servers -> servers.group(2));
+  private final RedisNode master = stage.group().master();
+  private final List<RedisNode> replicas = stage.group().replicas();
+  private final Connection program =
+      new Connection(
+          new HostAndPort(master.address().host(), master.port()), ACCESS.client().build());
+  private Runnable closeVoters = () -> {};
+
+  enum Monitors {
+    LEADER,
+    /** The leader is elected during the script, and authenticates as an ACL user. */
+    NEW_LEADER,
+    VOTERS
+  }
+
+  @AfterEach
+  void close() {
+    closeVoters.run();
+    program.close();
+    master.kill();
+    stage.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LEADER, EVAL", "NEW_LEADER, FCALL", "VOTERS, FCALL"})
+  void theMasterIsReplacedIfTheScriptHasWritten(Monitors monitors, Command call) {
+    RedisFailoverClient client = run(monitors, call, "redis.call('set', 'lost', 1)", 100);
+
+    await().until(() -> replicas.stream().anyMatch(node -> Stage.knows(client.topology(), node)));
+
+    assertThat(client.incr("n")).isEqualTo(2);
+    assertThat(replicas).noneMatch(node -> node.output().contains("Retrying with SYNC"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LEADER, FCALL, 1800",
+    "NEW_LEADER, EVAL, 100",
+    "NEW_LEADER, FCALL, 1800",
+    "VOTERS, EVAL, 1500"
+  })
+  void theMasterStaysIfTheScriptCanBeKilled(Monitors monitors, Command call, int threshold) {
+    RedisFailoverClient client = run(monitors, call, "", threshold);
+
+    await().ignoreExceptions().until(() -> "PONG".equals(master.command("PING")));
+    Readiness.await(stage.group(), client);
+
+    assertThat(client.incr("n")).isEqualTo(2);
+    assertThat(replicas).noneMatch(node -> node.output().contains("MASTER MODE enabled"));
+  }
+
+  /** Starts the monitors and the script, and returns a client once the master replies BUSY. */
+  private RedisFailoverClient run(Monitors monitors, Command call, String first, int threshold) {
+    RedisFailoverClient client = monitors == Monitors.VOTERS ? startVoters() : startLeader();
+    RedisFailoverClient survivor = monitors == Monitors.NEW_LEADER ? startFollower(client) : client;
+    String body = first + " while true do end";
+    master.command("CONFIG", "SET", "busy-reply-threshold", Integer.toString(threshold));
+    master.command(
+        "FUNCTION",
+        "LOAD",
+        "#!lua name=loops\nredis.register_function('endless', function() " + body + " end)");
+    client.incr("n");
+    stage.group().awaitReplicated();
+    program.sendCommand(call, call == Command.FCALL ? "endless" : body, "0");
+    program.getMany(0); // This sends the command without waiting for its reply.
+    if (monitors == Monitors.NEW_LEADER) {
+      client.close();
+    }
+    await().until(() -> master.output().contains("Slow script detected"));
+    return survivor;
+  }
+
+  private RedisFailoverClient startLeader() {
+    RedisFailoverClient client = stage.client(Map.of("downAfter", DOWN_AFTER));
+    stage.awaitHealthy(client);
+    return client;
+  }
+
+  private RedisFailoverClient startFollower(RedisFailoverClient leader) {
+    for (RedisNode node : stage.group().nodes()) {
+      node.command("ACL", "SETUSER", "app", "on", ">other", "~*", "&*", "+@all");
+    }
+    RedisFailoverClient client =
+        stage.client(Map.of("downAfter", DOWN_AFTER, "user", "app", "password", "other"));
+    stage.awaitHealthy(leader, client);
+    return client;
+  }
+
+  private RedisFailoverClient startVoters() {
+    LocalMonitors voters = LocalMonitors.start(stage.servers(), stage.group(), DOWN_AFTER);
+    closeVoters = voters::close;
+    RedisFailoverClient client =
+        RedisFailoverClient.builder()
+            .nodes(stage.group().addresses())
+            .monitor(voters.first())
+            .clientConfig(ACCESS.client().build())
+            .callTimeout(Waits.DEFAULT)
+            .build();
+    closeVoters =
+        () -> {
+          client.close();
+          voters.close();
+        };
+    Readiness.await(stage.group(), voters);
+    return client;
+  }
+}

@@ -1,0 +1,87 @@
+package io.github.jedisfailover.internal.monitor.core;
+
+import static io.github.jedisfailover.internal.monitor.core.Script.MASTER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import org.junit.jupiter.api.Test;
+
+/** Tests when a master that runs a script is marked as down, with a downAfter of one second. */
+class BusyMasterTest {
+  private static final String BUSY = "BUSY Redis is busy running a script.";
+
+  private final Script world = new Script(true);
+
+  @Test
+  void aKilledScriptDoesNotMarkTheMasterDown() {
+    runUntilKill();
+    world.pongs.clear();
+    world.run(5_000);
+
+    assertThat(world.events()).doesNotContain("+sdown");
+  }
+
+  @Test
+  void eachScriptIsKilledAlthoughTheMasterWasNeverDown() {
+    runUntilKill();
+    world.pongs.clear();
+    world.run(500);
+    world.actions.clear();
+
+    runUntilKill();
+
+    assertThat(world.events()).doesNotContain("+sdown");
+  }
+
+  @Test
+  void theMasterIsDownSoonAfterAFailedKill() {
+    runUntilKill();
+    world.run(250);
+
+    assertThat(world.events()).contains("+sdown");
+  }
+
+  @Test
+  void theWaitForAnUnansweredKillIsBounded() {
+    runUntilKill();
+    world.silent.add(MASTER);
+    world.run(3_000);
+
+    assertThat(world.events()).contains("+sdown");
+  }
+
+  @Test
+  void aLateBusyReplyDoesNotWithdrawAVotersVerdict() {
+    world.silent.add(MASTER);
+    world.run(1_500);
+    world.silent.clear();
+    runUntilKill();
+    world.run(500);
+
+    assertThat(world.events()).contains("+sdown").doesNotContain("-sdown");
+  }
+
+  @Test
+  void theTimeThatAPingWaitedBehindABlockedRequestCounts() {
+    world.silent.add(MASTER);
+    world.run(900);
+    world.give(new CoreInput.PingSent(Script.redis(MASTER)));
+    world.give(new CoreInput.Pong(Script.redis(MASTER), BUSY));
+    world.run(100);
+    assertThat(world.all(CoreAction.KillScript.class)).isEmpty();
+
+    world.run(150);
+
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+  }
+
+  private void runUntilKill() {
+    world.pongs.put(MASTER, BUSY);
+    long end = world.now + 2_000;
+    while (world.now < end && world.all(CoreAction.KillScript.class).isEmpty()) {
+      world.run(SentinelCore.TICK_MILLIS);
+    }
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+  }
+}
