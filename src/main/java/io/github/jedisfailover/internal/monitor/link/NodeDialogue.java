@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.link;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.monitor.auth.MasterauthCheck;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
@@ -39,6 +40,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   private final Function<Command, ProtocolCommand> renamed;
   private final LateWrites lateWrites;
   private final CommandPermissionCheck trial;
+  private final MasterauthCheck masterauth;
   private final ErrorCountsReader errors = new ErrorCountsReader();
   private final boolean savesPromotion;
 
@@ -67,6 +69,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
     this.renamed = this::called;
     this.lateWrites = new LateWrites(renamed);
     this.trial = new CommandPermissionCheck(renamed);
+    this.masterauth = new MasterauthCheck(owner, target, renamed);
   }
 
   @Override
@@ -79,7 +82,10 @@ final class NodeDialogue implements CommandLink.Dialogue {
       Command what = order.function() ? Command.FUNCTION : Command.SCRIPT;
       Connections.ask(connection, called(what), "KILL");
     } else if (action instanceof CoreAction.TryOrders) {
+      masterauth.ask(connection, false).ifPresent(core);
       trial.ask(connection).ifPresent(this::wouldRefuse);
+    } else if (action instanceof CoreAction.AskDefaultUser) {
+      masterauth.ask(connection, true).ifPresent(core);
     } else if (action instanceof CoreAction.MakeMaster order) {
       lateWrites.endRefusal(connection);
       lead(connection, order.dismisses() ? RoleChange.WITHOUT_CLIENTS : List.of());

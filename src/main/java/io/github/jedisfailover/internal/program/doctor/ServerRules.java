@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.base.text.ConfigAdvice;
+import io.github.jedisfailover.internal.base.text.MasterauthRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,16 +53,17 @@ final class ServerRules {
   }
 
   private static Stream<Finding> logins(Facts facts) {
-    boolean locked =
-        facts.answering().stream().anyMatch(n -> n.access().open().equals(Optional.of(false)));
+    List<NodeFacts> affected =
+        MasterauthRule.affected(
+            facts.answering(),
+            n -> n.access().open().equals(Optional.of(false)),
+            n -> n.setting("masterauth").filter(String::isEmpty).isPresent());
     Stream<Finding> missing =
         Finding.ifAny(
-            facts.nodes(n -> locked && n.setting("masterauth").filter(String::isEmpty).isPresent()),
+            facts.nodes(affected::contains),
             Rule.MASTERAUTH_MISSING,
-            "masterauth is not set although the group has a password. A node without it"
-                + " cannot replicate from the new master after a failover.",
-            "Set masterauth (and masteruser for an ACL user) on all nodes, including"
-                + " the master.");
+            MasterauthRule.PROBLEM,
+            MasterauthRule.REMEDY);
     return Stream.concat(
         missing,
         Finding.ifAny(

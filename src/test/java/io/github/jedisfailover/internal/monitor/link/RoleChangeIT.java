@@ -70,8 +70,8 @@ class RoleChangeIT {
   private Map<RequiredCommand, Refusal> tried() {
     inputs.clear();
     link.offer(new CoreAction.TryOrders(target));
-    await().until(() -> !inputs.isEmpty());
-    return ((CoreInput.OrdersTried) inputs.get(0)).refusals();
+    await().until(() -> inputs.stream().anyMatch(CoreInput.OrdersTried.class::isInstance));
+    return ((CoreInput.OrdersTried) inputs.get(inputs.size() - 1)).refusals();
   }
 
   @ParameterizedTest(name = "{0}")

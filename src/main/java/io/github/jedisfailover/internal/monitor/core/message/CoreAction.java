@@ -133,6 +133,9 @@ public sealed interface CoreAction {
    */
   record TryOrders(Target.Redis target) implements Unconditional, ToLink {}
 
+  /** Asks whether the default user needs a password. {@link CoreInput.MasterauthRead} follows. */
+  record AskDefaultUser(Target.Redis target) implements Unconditional, ToLink {}
+
   /**
    * {@code SLAVEOF NO ONE}, kept over a restart.
    *

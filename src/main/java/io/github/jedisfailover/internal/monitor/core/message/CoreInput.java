@@ -151,6 +151,16 @@ public sealed interface CoreInput {
    */
   record SavePointsRead(Target.Redis target, boolean configured) implements FromLink {}
 
+  /**
+   * A further result of {@link CoreAction.TryOrders}, unless the setting cannot be read.
+   *
+   * @param userAsked whether the node was also asked for its default user
+   * @param needsPassword whether the node is known to require authentication
+   */
+  record MasterauthRead(
+      Target.Redis target, boolean missing, boolean userAsked, boolean needsPassword)
+      implements FromLink {}
+
   /** The address at the other end of a replica's link to its master. */
   record UpstreamRead(Target.Redis target, NodeAddress address) implements FromLink {}
 

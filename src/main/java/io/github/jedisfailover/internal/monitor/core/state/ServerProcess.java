@@ -26,6 +26,8 @@ public final class ServerProcess {
   /** Whether this monitor saw another process at the same address before. */
   public final boolean restarted;
 
+  public final Masterauth masterauth = new Masterauth();
+
   private @Nullable InfoReport info;
   private long infoAt = NEVER;
   private long answered;
@@ -35,6 +37,17 @@ public final class ServerProcess {
   private long loadingSince = NEVER;
   private @Nullable Map<RequiredCommand, RequiredCommand.Refusal> refusals;
   private long triedAt = NEVER;
+
+  /** What the process has last reported about authentication. Unknown values are false. */
+  public static final class Masterauth {
+    public boolean present;
+    public boolean missing;
+    public boolean userAsked;
+    public boolean needsPassword;
+
+    /** Whether the log has reported that the setting is missing. */
+    public boolean logged;
+  }
 
   public ServerProcess(String runId, long since, boolean restarted) {
     this.runId = runId;

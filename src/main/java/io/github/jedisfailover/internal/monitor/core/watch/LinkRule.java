@@ -102,6 +102,8 @@ public final class LinkRule {
       n.helloSaid(s.now);
     } else if (input instanceof CoreInput.SavePointsRead in) {
       n.savePointsRead(in.configured());
+    } else if (input instanceof CoreInput.MasterauthRead in) {
+      MasterauthWarning.onReply(s, g, n, in);
     } else if (input instanceof CoreInput.DiskErrorChecked in) {
       n.diskErrorChecked(in.stopsWrites());
     } else if (input instanceof CoreInput.InfoRead in) {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.monitor.auth.DefaultUser;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -79,7 +80,7 @@ final class NodeQuestions {
         info,
         config,
         new NodeFacts.Access(
-            open(user, config),
+            DefaultUser.isOpen(user, Optional.ofNullable(config.get("requirepass"))),
             watchers(),
             time(),
             user.map(u -> settings.filter(u::ignoresRequirepass).isPresent()),
@@ -107,12 +108,6 @@ final class NodeQuestions {
                           }
                         }));
     return config;
-  }
-
-  /** Before Redis 6 there was one password for all. */
-  private static Optional<Boolean> open(Optional<DefaultUser> user, Map<String, String> config) {
-    return user.map(DefaultUser::isOpen)
-        .or(() -> Optional.ofNullable(config.get("requirepass")).map(String::isEmpty));
   }
 
   private OptionalLong watchers() {

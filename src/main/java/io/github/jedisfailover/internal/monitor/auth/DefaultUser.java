@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.cli.deployment;
+package io.github.jedisfailover.internal.monitor.auth;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import java.security.MessageDigest;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The reply to {@code ACL GETUSER default}. The password hashes do not leave this class. */
 @NullMarked
-final class DefaultUser {
+public final class DefaultUser {
   private final List<String> flags;
   private final List<String> hashes;
 
@@ -19,13 +19,19 @@ final class DefaultUser {
     this.hashes = hashes;
   }
 
-  static Optional<DefaultUser> parse(Object reply) {
+  public static Optional<DefaultUser> parse(Object reply) {
     List<String> hashes = field(reply, "passwords").map(Connections::texts).orElse(List.of());
     return field(reply, "flags").map(flags -> new DefaultUser(Connections.texts(flags), hashes));
   }
 
-  boolean isOpen() {
-    return flags.contains("on") && flags.contains("nopass");
+  /**
+   * Whether a server needs no password; empty if that is unknown.
+   *
+   * @param requirepass decides only if the user cannot be read
+   */
+  public static Optional<Boolean> isOpen(Optional<DefaultUser> user, Optional<String> requirepass) {
+    return user.map(u -> u.flags.contains("on") && u.flags.contains("nopass"))
+        .or(() -> requirepass.map(String::isEmpty));
   }
 
   /**
@@ -33,7 +39,7 @@ final class DefaultUser {
    *
    * @param settings the reply to {@code CONFIG GET}
    */
-  boolean ignoresRequirepass(Object settings) {
+  public boolean ignoresRequirepass(Object settings) {
     return field(settings, "requirepass").orElse("") instanceof byte[] password
         && password.length > 0
         && !(flags.contains("on") && hashes.contains(sha256(password)));
