@@ -133,6 +133,21 @@ class PipelineAtCloseIT {
 
   @ParameterizedTest
   @EnumSource(names = {"POOL", "CONNECTION", "ADAPTER"})
+  void aRefusalBecauseOfTheMastersStateIsLogged(Way way) {
+    Supplier<Open> source = source(way);
+    Map.of("min-replicas-to-write", "NOREPLICAS", "maxmemory", "OOM")
+        .forEach(
+            (setting, error) -> {
+              Open open = source.get().increment(10);
+              node.command("CONFIG", "SET", setting, "1");
+              open.close();
+              node.command("CONFIG", "SET", setting, "0");
+              assertThat(log.with(WARNING)).filteredOn(line -> line.contains(error)).hasSize(1);
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POOL", "CONNECTION", "ADAPTER"})
   void aFailureThatWasThrownIsNotLoggedAgain(Way way) {
     Open open = source(way).get().increment(10);
     node.kill();
@@ -214,8 +229,11 @@ class PipelineAtCloseIT {
   }
 
   private Supplier<Jedis> pool() {
-    return kept(JedisFailoverPool.builder().nodes(node.address()).settings(SETTINGS).build())
-        ::getResource;
+    return failoverPool()::getResource;
+  }
+
+  private JedisFailoverPool failoverPool() {
+    return kept(JedisFailoverPool.builder().nodes(node.address()).settings(SETTINGS).build());
   }
 
   private RedisFailover failover() {

@@ -2,7 +2,10 @@ package io.github.jedisfailover.internal.base.jedis.pipeline;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -10,12 +13,21 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /**
  * Counts the commands whose replies the application has not requested, and delivers them when it
  * closes the connection. A flush is not enough, because Redis drops the unread commands of a
- * connection that is reset. As in {@code JedisPool}, a failure is logged and error replies are
- * ignored. Not thread-safe.
+ * connection that is reset. As in {@code JedisPool}, a failure is logged. Error replies are
+ * ignored, unless the server's state has caused them. Not thread-safe.
  */
 @NullMarked
 public final class OpenPipeline {
   private static final Log log = Log.of(OpenPipeline.class);
+
+  private static final Set<ServerError> REFUSALS =
+      EnumSet.of(
+          ServerError.NOREPLICAS,
+          ServerError.OOM,
+          ServerError.MISCONF,
+          ServerError.BUSY,
+          ServerError.LOADING,
+          ServerError.MASTERDOWN);
 
   private int unread;
   private boolean due; // False if all unread commands belong to an open transaction.
@@ -47,17 +59,25 @@ public final class OpenPipeline {
     requested(unread);
   }
 
-  /** Returns the replies, and logs a refusal by a demoted master if the connection is closing. */
+  /**
+   * Returns the replies, and logs a refusal for the server's state if the connection is closing.
+   */
   public List<Object> received(List<Object> replies) {
     if (finishing) {
       for (Object reply : replies) {
-        if (reply instanceof JedisDataException e && ServerError.mentionsDemotion(e.getMessage())) {
+        if (reply instanceof JedisDataException e && isRefusal(String.valueOf(e.getMessage()))) {
           warn(e);
           break;
         }
       }
     }
     return replies;
+  }
+
+  /** {@code EXEC} and the scripts of Redis 6.2 put other words in front of the error. */
+  private static boolean isRefusal(String error) {
+    return ServerError.mentionsDemotion(error)
+        || Stream.of(error.split(": -?")).map(ServerError::of).anyMatch(REFUSALS::contains);
   }
 
   /**
