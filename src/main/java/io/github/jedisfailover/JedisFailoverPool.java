@@ -309,6 +309,7 @@ public class JedisFailoverPool extends JedisPool {
   @Override
   public void returnBrokenResource(Jedis resource) {
     if (resource != null) {
+      objects.beginInvalidation(resource);
       objects.discard(resource);
       giveBack(resource);
     }
@@ -339,6 +340,7 @@ public class JedisFailoverPool extends JedisPool {
 
   @Override
   public void invalidateObject(Jedis resource, DestroyMode mode) throws Exception {
+    objects.beginInvalidation(resource);
     boolean lent = objects.isBack(resource);
     try {
       super.invalidateObject(resource, mode);

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
@@ -55,6 +58,10 @@ class PipelineAtCloseIT {
     CONNECTION,
     ADAPTER,
     ADAPTER_DISCONNECT
+  }
+
+  private interface Step {
+    void run() throws Exception;
   }
 
   private record Open(AbstractPipeline pipeline, Runnable closing) {
@@ -144,6 +151,42 @@ class PipelineAtCloseIT {
               node.command("CONFIG", "SET", setting, "0");
               assertThat(log.with(WARNING)).filteredOn(line -> line.contains(error)).hasSize(1);
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherThreadAbortsAPipelineByInvalidatingItsConnection(boolean asBroken) throws Exception {
+    JedisFailoverPool pool = failoverPool();
+    Jedis jedis = pool.getResource();
+    jedis.pipelined().incr("n");
+    inAnotherThread(
+        () -> {
+          if (asBroken) {
+            pool.returnBrokenResource(jedis);
+          } else {
+            pool.invalidateObject(jedis);
+          }
+        });
+    assertThat(jedis.isConnected()).isFalse();
+    assertClean(closing(pool::getResource, Jedis::pipelined));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POOL", "CONNECTION", "ADAPTER"})
+  void anotherThreadDeliversAPipelineByClosingItsConnection(Way way) throws Exception {
+    inAnotherThread(source(way).get().increment(10)::close);
+    assertThat(node.command("GET", "n")).isEqualTo("10");
+  }
+
+  private static void inAnotherThread(Step step) throws Exception {
+    try (Callers callers = new Callers()) {
+      Waits.resultOf(
+          callers.submit(
+              () -> {
+                step.run();
+                return true;
+              }));
+    }
   }
 
   @ParameterizedTest

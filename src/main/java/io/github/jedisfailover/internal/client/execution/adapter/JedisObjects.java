@@ -145,6 +145,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
       giveBack.accept(jedis);
       throw new NotConnectedException(lent.node.checkTimedOut());
     }
+    lent.borrower = Thread.currentThread();
     lent.lent.set(true);
     lent.connection.held();
     lent.connection.lentToApplication();
@@ -162,8 +163,20 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     return jedis instanceof LentJedis known && known.lent.compareAndSet(true, false);
   }
 
+  /**
+   * Must precede an invalidation. Another thread than the borrower invalidates an object to abort
+   * its use, so that thread must not deliver the pipeline. A broken object may merely be closed.
+   */
+  public void beginInvalidation(Jedis jedis) {
+    if (jedis instanceof LentJedis known
+        && !Thread.currentThread().equals(known.borrower)
+        && !known.isBroken()) {
+      known.aborter = Thread.currentThread();
+    }
+  }
+
   private static void finishPipeline(Jedis jedis) {
-    if (jedis instanceof LentJedis known) {
+    if (jedis instanceof LentJedis known && !Thread.currentThread().equals(known.aborter)) {
       known.connection.finishPipeline(known::resetState);
     }
   }
@@ -208,6 +221,8 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     private final NodeConnection connection;
     private final AtomicBoolean lent = new AtomicBoolean();
     private volatile long fallbackUntil;
+    private volatile Thread borrower;
+    private volatile Thread aborter; // Null unless another thread has invalidated the object.
 
     LentJedis(NodePool node) {
       this(node, node.dialler().dial());
