@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.client.routing.retry.SeparateMarkerRule;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -125,6 +126,15 @@ public final class ServerIdentity {
   /** Returns what {@link #identify} has recorded, or null. Any thread may call it. */
   public @Nullable Instance instance() {
     return instance;
+  }
+
+  /**
+   * Returns whether the server is known to have the fault of the {@link SeparateMarkerRule}. Any
+   * thread may call it.
+   */
+  public boolean stallsAfterPause() {
+    Instance known = instance;
+    return known != null && SeparateMarkerRule.affects(known.release());
   }
 
   /** Returns the age of the process at the time when its run ID was queried. */

@@ -37,6 +37,11 @@ public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
   }
 
   @Override
+  public boolean stallsAfterPause() {
+    return connection.server().stallsAfterPause();
+  }
+
+  @Override
   public boolean leftUnread(RuntimeException failure) {
     return connection.leftUnread(failure);
   }

@@ -38,6 +38,7 @@ final class CallQueue {
       new JedisConnectionException(
           "The shared connection was closed because the JVM ran out of memory");
   private final int maxWrites;
+  private final long roundTripNanos;
   private final CostlyLimit costlyLimit;
   private final MonotonicClock clock;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
@@ -60,6 +61,7 @@ final class CallQueue {
 
   CallQueue(InFlightLimits limits, MonotonicClock clock) {
     maxWrites = limits.writes();
+    roundTripNanos = limits.roundTripNanos();
     costlyLimit = new CostlyLimit(limits.costly(), limits.roundTripNanos(), clock.nanos());
     this.clock = clock;
   }
@@ -282,6 +284,11 @@ final class CallQueue {
   /** Returns the first failure, or null if there was none. */
   @Nullable RuntimeException failure() {
     return failure.get();
+  }
+
+  /** See {@link InFlightLimits#roundTripNanos}. */
+  long roundTripNanos() {
+    return roundTripNanos;
   }
 
   boolean carriesWrites() {

@@ -44,6 +44,9 @@ final class Multiplexer implements Transport {
   /** TCP sends this many bytes in one segment if nothing else is in flight. */
   private static final int SEGMENT_BYTES = 480;
 
+  /** A reply that takes this much longer than a round trip may have waited for a pause to end. */
+  private static final long PAUSED_NANOS = 5_000_000;
+
   private static final int YIELDS_BEFORE_SLEEP = 15;
 
   /** The limit for consecutive batches that one caller writes, because it has its own deadline. */
@@ -66,6 +69,8 @@ final class Multiplexer implements Transport {
   private final ResumingCallers resuming = new ResumingCallers();
   private volatile @Nullable SharedCall timekeeper; // The held call whose caller has set a timer.
   private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
+  private volatile boolean nudgeDue;
+  private volatile @Nullable SharedCall beforeNudge; // The last call that a nudge has followed.
   private @Nullable SharedCall readerCall; // Only the reader uses it.
   private volatile int lastBurstSize; // How many replies arrived together last.
   private volatile int readerMillis; // The reader's timeout; 0 if the socket's own applies.
@@ -80,7 +85,7 @@ final class Multiplexer implements Transport {
     this.clock = clock;
     this.connectionThread = connectionThread;
     out = new RedisOutputStream(socket.output(), CallQueue.WINDOW_BYTES);
-    reader = new ReplyReader(socket.input(), clock, resuming::wake, this::clogged);
+    reader = new ReplyReader(socket.input(), clock, this::awaitsInput, this::clogged);
     replies = reader.stream();
     yields = new YieldPolicy(clock);
     saturation = new Saturation(clock.nanos());
@@ -151,19 +156,31 @@ final class Multiplexer implements Transport {
 
   private void write() {
     int batches = 0;
-    while (queue.hasNext() && !writing.get() && writing.compareAndSet(false, true)) {
+    while ((nudgeDue || queue.hasNext()) && !writing.get() && writing.compareAndSet(false, true)) {
       try {
-        writeBatch();
+        if (nudgeDue) {
+          nudge();
+        } else {
+          writeBatch();
+        }
       } catch (IOException | RuntimeException | Error e) {
         fail(e);
       } finally {
         writing.set(false);
       }
       findReader();
-      if (++batches >= MAX_BATCHES && queue.oldestSent() != null) {
+      if (++batches >= MAX_BATCHES && queue.oldestSent() != null && !nudgeDue) {
         return; // The next caller or the reader continues.
       }
     }
+  }
+
+  /** Sends an empty line, which makes the server parse its input again, and has no reply. */
+  private void nudge() throws IOException {
+    nudgeDue = false;
+    beforeNudge = queue.lastSent();
+    out.writeCrLf();
+    out.flush();
   }
 
   private void writeBatch() throws IOException {
@@ -292,6 +309,23 @@ final class Multiplexer implements Transport {
     return true;
   }
 
+  /**
+   * Runs before each read of the socket. After a pause, Valkey 9 answers the commands that it had
+   * received whole, and leaves the others until more input arrives. No later call would provide
+   * that, because writes are held behind a late reply. The nudge cannot wait for a timer, because a
+   * demoted master soon disconnects its clients.
+   */
+  private void awaitsInput() {
+    resuming.wake();
+    SharedCall awaited = socket.stallsAfterPause() ? queue.oldestSent() : null;
+    if (awaited != null
+        && replies.heardAt() - awaited.sentAt > queue.roundTripNanos() + PAUSED_NANOS
+        && reader.isBetweenReplies()) {
+      nudgeDue = true;
+      write();
+    }
+  }
+
   @Override
   public boolean hasReaderTimedOut() {
     return readerCall != null && readerCall.timedOut;
@@ -382,13 +416,18 @@ final class Multiplexer implements Transport {
     }
   }
 
-  /** Keeps the reader's role for good, so that no late caller changes the socket's timeout. */
+  /** Keeps both roles for good, so that no late caller changes the socket's timeout or nudges. */
   @Override
   public void releaseSocket() {
-    while (!reading.compareAndSet(false, true)) {
+    acquire(reading);
+    acquire(writing);
+    limitReads(0);
+  }
+
+  private void acquire(AtomicBoolean role) {
+    while (!role.compareAndSet(false, true)) {
       LockSupport.parkNanos(this, GATHER_NANOS);
     }
-    limitReads(0);
   }
 
   @Override
@@ -426,6 +465,9 @@ final class Multiplexer implements Transport {
   @Override
   public boolean dependsOnLastByte(SharedCall call) {
     SharedCall last = queue.lastSent();
+    if (last == beforeNudge) {
+      return false;
+    }
     return call == last && call.after == null
         || last != null && last == endOfSegment && call.sentAt == last.sentAt;
   }

@@ -29,6 +29,11 @@ public interface SharedSocket {
     return false;
   }
 
+  /** Returns whether the server may need further input to resume a batch after a pause. */
+  default boolean stallsAfterPause() {
+    return false;
+  }
+
   /** Whether this failure proves that the server never read the last bytes that were sent. */
   boolean leftUnread(RuntimeException failure);
 

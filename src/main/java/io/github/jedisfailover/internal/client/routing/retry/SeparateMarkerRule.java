@@ -22,7 +22,11 @@ public final class SeparateMarkerRule {
    * @param release the server's name and version, such as {@code valkey 9.1.0}
    */
   public static boolean applies(String release, int markerBytes, CommandArguments write) {
-    return (release.startsWith("valkey 9.0.") || release.startsWith("valkey 9.1."))
-        && markerBytes + SharedCommands.bytes(write) > PACKET_BYTES;
+    return affects(release) && markerBytes + SharedCommands.bytes(write) > PACKET_BYTES;
+  }
+
+  /** Returns whether servers of this release have the fault. */
+  public static boolean affects(String release) {
+    return release.startsWith("valkey 9.0.") || release.startsWith("valkey 9.1.");
   }
 }
