@@ -93,7 +93,7 @@ class LargeWritesInPauseIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "ASYNC")
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
   void aMultiplexedBatchCompletesAfterThePause(Durability durability) throws Exception {
     try (RedisFailoverClient shared = client(durability, "on");
         Socket operator = new Socket(stage.master.address().host(), stage.master.port())) {
@@ -112,6 +112,24 @@ class LargeWritesInPauseIT {
       stage.master.thaw();
       stage.callers.stayBlocked(writes.get(16));
       await().until(() -> stage.master.command("CLIENT", "LIST").toString().matches(PAUSED_WRITE));
+
+      stage.master.command("CLIENT", "UNPAUSE");
+
+      assertAppliedOnce(writes, stage.master);
+    }
+  }
+
+  @Test
+  void replicatedWritesThatAlmostFillABufferCompleteAfterThePause() throws Exception {
+    try (RedisFailoverClient durable = client(Durability.REPLICATED, "off")) {
+      durable.set("creates-the-marker-key", "");
+      pause();
+      List<Future<Long>> writes = new ArrayList<>();
+      for (int size = 7_980; size < 8_200; size += 15) {
+        writes.add(push(durable, size));
+        // A busy master would read both packets of a write at once.
+        await().until(() -> blocked() == writes.size());
+      }
 
       stage.master.command("CLIENT", "UNPAUSE");
 

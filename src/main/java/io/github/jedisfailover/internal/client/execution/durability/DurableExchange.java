@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.internal.base.jedis.JavaAgents;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.Resp3PairReplies;
+import io.github.jedisfailover.internal.client.routing.SharedCommands;
+import io.github.jedisfailover.internal.client.routing.retry.SeparateMarkerRule;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -26,6 +28,7 @@ public final class DurableExchange {
   private boolean writeQueued; // A write is waiting for its EXEC.
   private boolean waitDue;
   private boolean waitSent;
+  private boolean waitsApart; // Whether WAIT must follow the reply. See SeparateMarkerRule.
 
   DurableExchange(DurableWrite write, NodeConnection connection) {
     this.write = write;
@@ -37,6 +40,10 @@ public final class DurableExchange {
     boolean isWrite = write.register(command); // First, because a failed send may be partial.
     connection.sendCommand(command);
     outstanding++;
+    waitsApart =
+        outstanding == 1
+            && connection.server().stallsAfterPause()
+            && !SeparateMarkerRule.fitsWithChecks(SharedCommands.bytes(command));
     flushed = false;
     if (connection.leftovers().isQueueing()) {
       writeQueued |= isWrite;
@@ -48,12 +55,11 @@ public final class DurableExchange {
 
   /** Flushes the buffer if necessary and returns the next reply, or throws it if it is an error. */
   public @Nullable Object receive() {
-    if (waitDue) {
-      waitDue = false;
-      write.sendChecks(connection);
-      waitSent = true;
+    if (!waitsApart) {
+      sendChecksIfDue();
     }
     Object reply = read();
+    sendChecksIfDue();
     outstanding--;
     if (waitSent) {
       write.replied(reply);
@@ -66,6 +72,14 @@ public final class DurableExchange {
       throw error;
     }
     return reply;
+  }
+
+  private void sendChecksIfDue() {
+    if (waitDue) {
+      waitDue = false;
+      write.sendChecks(connection);
+      waitSent = true;
+    }
   }
 
   private @Nullable Object read() {
