@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol.Command;
@@ -26,7 +27,17 @@ import redis.clients.jedis.Protocol.Command;
 @NeedsRedis7("functions")
 class EndlessScriptIT {
   private static final Access ACCESS = Access.password("secret");
-  private static final Duration DOWN_AFTER = Duration.ofSeconds(2);
+
+  /** Executes about 1,000 instructions in 35 ms, and spends the rest of that time in C code. */
+  private static final String SLOW_LOOP =
+      """
+      local function now() local t = redis.call('time') return t[1] + t[2] / 1e6 end
+      local text, due = string.rep('a', 2000), now()
+      while true do
+        due = due + 0.035
+        while now() < due do string.find(text, '.-b') end
+        for i = 1, 950 do end
+      end""";
 
   private final ElectionStage stage = new ElectionStage(ACCESS, servers -> servers.group(2));
   private final RedisNode master = stage.group().master();
@@ -34,6 +45,7 @@ class EndlessScriptIT {
   private final Connection program =
       new Connection(
           new HostAndPort(master.address().host(), master.port()), ACCESS.client().build());
+  private Duration downAfter = Duration.ofSeconds(2);
   private Runnable closeVoters = () -> {};
 
   enum Monitors {
@@ -72,6 +84,20 @@ class EndlessScriptIT {
   void theMasterStaysIfTheScriptCanBeKilled(Monitors monitors, Command call, int threshold) {
     RedisFailoverClient client = run(monitors, call, "", threshold);
 
+    assertThatTheMasterStays(client);
+  }
+
+  /** Redis serves clients only at every 100,000th Lua instruction, here every 3.5 s. */
+  @ParameterizedTest
+  @EnumSource(names = {"LEADER", "VOTERS"})
+  void theMasterStaysIfAKillableScriptRarelyLetsItReply(Monitors monitors) {
+    downAfter = Duration.ofSeconds(6);
+    RedisFailoverClient client = run(monitors, Command.EVAL, SLOW_LOOP, 100);
+
+    assertThatTheMasterStays(client);
+  }
+
+  private void assertThatTheMasterStays(RedisFailoverClient client) {
     await().ignoreExceptions().until(() -> "PONG".equals(master.command("PING")));
     Readiness.await(stage.group(), client);
 
@@ -101,7 +127,7 @@ class EndlessScriptIT {
   }
 
   private RedisFailoverClient startLeader() {
-    RedisFailoverClient client = stage.client(Map.of("downAfter", DOWN_AFTER));
+    RedisFailoverClient client = stage.client(Map.of("downAfter", downAfter));
     stage.awaitHealthy(client);
     return client;
   }
@@ -111,13 +137,13 @@ class EndlessScriptIT {
       node.command("ACL", "SETUSER", "app", "on", ">other", "~*", "&*", "+@all");
     }
     RedisFailoverClient client =
-        stage.client(Map.of("downAfter", DOWN_AFTER, "user", "app", "password", "other"));
+        stage.client(Map.of("downAfter", downAfter, "user", "app", "password", "other"));
     stage.awaitHealthy(leader, client);
     return client;
   }
 
   private RedisFailoverClient startVoters() {
-    LocalMonitors voters = LocalMonitors.start(stage.servers(), stage.group(), DOWN_AFTER);
+    LocalMonitors voters = LocalMonitors.start(stage.servers(), stage.group(), downAfter);
     closeVoters = voters::close;
     RedisFailoverClient client =
         RedisFailoverClient.builder()

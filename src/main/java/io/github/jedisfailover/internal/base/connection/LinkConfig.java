@@ -46,7 +46,11 @@ public final class LinkConfig implements JedisClientConfig {
 
   /** The TLS settings and the address mapper, without credentials and without a name. */
   public static LinkConfig anonymous(JedisClientConfig user, int timeoutMillis) {
-    return new LinkConfig(user, new JedisClientConfig() {}, null, timeoutMillis, timeoutMillis);
+    return anonymous(user, timeoutMillis, timeoutMillis);
+  }
+
+  public static LinkConfig anonymous(JedisClientConfig user, int connectMillis, int socketMillis) {
+    return new LinkConfig(user, new JedisClientConfig() {}, null, connectMillis, socketMillis);
   }
 
   /** As Sentinel names its connections: people find them in CLIENT LIST. */

@@ -211,6 +211,8 @@ public final class Participant {
           l -> l.subscriptionLost(context.addressOf(in.node())), follower::subscriptionLost);
     } else if (input instanceof ElectionInput.Dialed in) {
       own.ifPresent(l -> l.feed(in.result()));
+    } else if (input instanceof ElectionInput.KillAnswered in) {
+      own.ifPresent(l -> l.feed(in.result()));
     } else if (input instanceof ElectionInput.Nodes in) {
       context.routes().resolved(in);
     } else if (input instanceof ElectionInput.Standalone) {

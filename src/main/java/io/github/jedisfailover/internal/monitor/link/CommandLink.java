@@ -168,6 +168,9 @@ final class CommandLink implements Link, Runnable {
     } catch (JedisDataException e) {
       String what = action.getClass().getSimpleName();
       log.debug("[{}] {} refused by {}: {}", owner, what, target.address(), e.getMessage());
+      if (ServerError.of(e) == ServerError.BUSY) {
+        core.accept(new CoreInput.Pong(target, e.getMessage()));
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.tls.TlsRefusalException;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -119,6 +120,7 @@ final class ElectionLink {
         throw e; // The server closes the connection, which alone would not show the cause.
       }
       replies.addAll(connection.getMany(send.commands().size() - 1));
+      reportIfBusy(replies.get(0));
       participant.accept(
           new ElectionInput.Replies(link, replies.stream().map(ElectionLink::plain).toList()));
     } else if (action instanceof ElectionAction.Execute execute) {
@@ -151,6 +153,16 @@ final class ElectionLink {
       }
     } catch (JedisDataException e) {
       log.debug("[{}] {} rejects {}: {}", owner, socket, action, Connections.reason(e));
+      reportIfBusy(e);
+    }
+  }
+
+  /** During a script, a PING can wait for seconds behind each earlier request. */
+  private void reportIfBusy(@Nullable Object reply) {
+    if (reply instanceof JedisDataException e && ServerError.of(e) == ServerError.BUSY) {
+      dialogues
+          .keySet()
+          .forEach(node -> feed(new CoreInput.Pong(node, String.valueOf(e.getMessage()))));
     }
   }
 

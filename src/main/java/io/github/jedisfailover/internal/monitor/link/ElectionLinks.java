@@ -38,6 +38,7 @@ public final class ElectionLinks implements AutoCloseable {
   private final List<String> channels;
   private final boolean keepAlive;
   private final HandshakeProbes probes;
+  private final LinkAccess.ScriptKills kills;
   private final Consumer<ElectionInput> participant;
   private final Map<Long, ElectionLink> links = new ConcurrentHashMap<>();
   private final Map<NodeAddress, ElectionSubscription> subscriptions = new ConcurrentHashMap<>();
@@ -65,6 +66,9 @@ public final class ElectionLinks implements AutoCloseable {
     this.participant = participant;
     this.keepAlive = keepAlive;
     probes = access.probes(threads, CoreAction.Dial.TIMEOUT_MILLIS);
+    kills =
+        access.scriptKills(
+            threads, TIMING, result -> participant.accept(new ElectionInput.KillAnswered(result)));
   }
 
   /** Runs the code with which a connection's thread reports a crash, so that it is loaded. */
@@ -94,6 +98,8 @@ public final class ElectionLinks implements AutoCloseable {
     } else if (action instanceof ElectionAction.Dial request) {
       CoreAction.Dial dial = request.dial();
       probes.start(request.route(), result -> dialed(dial, result));
+    } else if (action instanceof ElectionAction.KillScript request) {
+      kills.start(request.kill(), request.route());
     }
     if (closed) {
       close(); // The action has lost a race with closing.
@@ -208,6 +214,7 @@ public final class ElectionLinks implements AutoCloseable {
   public void close() {
     closed = true;
     probes.close();
+    kills.close();
     links.values().forEach(ElectionLink::close);
     subscriptions.values().forEach(ElectionSubscription::close);
   }

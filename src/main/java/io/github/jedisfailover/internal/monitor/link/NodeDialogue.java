@@ -79,8 +79,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
           errors.addTo(info(connection), sections -> statistics(connection, sections));
       core.accept(new CoreInput.InfoRead(target, info, question.number()));
     } else if (action instanceof CoreAction.KillScript order) {
-      Command what = order.function() ? Command.FUNCTION : Command.SCRIPT;
-      Connections.ask(connection, called(what), "KILL");
+      core.accept(new CoreInput.KillAnswered(target, access.kill(connection, order, 0)));
     } else if (action instanceof CoreAction.TryOrders) {
       masterauth.ask(connection, false).ifPresent(core);
       trial.ask(connection).ifPresent(this::wouldRefuse);

@@ -11,8 +11,10 @@ import java.util.function.Consumer;
 public final class NodeLink implements Link {
   private final CommandLink commands;
   private final HelloListener hellos;
+  private final LinkAccess.ScriptKills kills;
 
-  private NodeLink(CommandLink commands, HelloListener hellos) {
+  private NodeLink(CommandLink commands, HelloListener hellos, LinkAccess.ScriptKills kills) {
+    this.kills = kills;
     this.commands = commands;
     this.hellos = hellos;
   }
@@ -51,7 +53,7 @@ public final class NodeLink implements Link {
     try {
       threads.startSoon("link-" + target.address() + "-cmd", commands);
       threads.startSoon("link-" + target.address() + "-sub", hellos);
-      return new NodeLink(commands, hellos);
+      return new NodeLink(commands, hellos, access.scriptKills(threads, timing, core::accept));
     } catch (OutOfMemoryError e) {
       commands.close();
       hellos.close();
@@ -62,6 +64,9 @@ public final class NodeLink implements Link {
   @Override
   public void offer(CoreAction action) {
     commands.offer(action);
+    if (action instanceof CoreAction.KillScript kill) {
+      kills.start(kill, kill.target().address());
+    }
   }
 
   @Override
@@ -72,6 +77,7 @@ public final class NodeLink implements Link {
 
   @Override
   public void close() {
+    kills.close();
     commands.close();
     hellos.close();
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a master that runs a script is marked as down, with a downAfter of one second. */
 class BusyMasterTest {
@@ -37,6 +39,7 @@ class BusyMasterTest {
   @Test
   void theMasterIsDownSoonAfterAFailedKill() {
     runUntilKill();
+    answerKill("UNKILLABLE Sorry the script already executed write commands");
     world.run(250);
 
     assertThat(world.events()).contains("+sdown");
@@ -46,7 +49,7 @@ class BusyMasterTest {
   void theWaitForAnUnansweredKillIsBounded() {
     runUntilKill();
     world.silent.add(MASTER);
-    world.run(3_000);
+    world.run(6_000);
 
     assertThat(world.events()).contains("+sdown");
   }
@@ -74,6 +77,50 @@ class BusyMasterTest {
     world.run(150);
 
     assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+  }
+
+  @Test
+  void aBusyReplyStandsWhileTheMasterRarelyReplies() {
+    world.silent.add(MASTER);
+    world.give(new CoreInput.Pong(Script.redis(MASTER), BUSY));
+    world.run(5_500);
+
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+    assertThat(world.events()).doesNotContain("+sdown");
+  }
+
+  @Test
+  void busyRepliesDoNotShowThatAKillHasFailed() {
+    runUntilKill();
+    world.run(2_000);
+
+    assertThat(world.events()).doesNotContain("+sdown");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"OK", "NOTBUSY No scripts in execution right now."})
+  void theMasterMayReplyLateAfterItsScriptHasEnded(String reply) {
+    runUntilKill();
+    answerKill(reply);
+    world.silent.add(MASTER);
+    world.run(4_000);
+
+    assertThat(world.events()).doesNotContain("+sdown");
+  }
+
+  @Test
+  void aLostKillIsSentAgainWithoutProlongingTheWait() {
+    runUntilKill();
+    world.run(4_000);
+    answerKill("");
+    world.run(2_100);
+
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(2);
+    assertThat(world.events()).contains("+sdown");
+  }
+
+  private void answerKill(String reply) {
+    world.give(new CoreInput.KillAnswered(Script.redis(MASTER), reply));
   }
 
   private void runUntilKill() {

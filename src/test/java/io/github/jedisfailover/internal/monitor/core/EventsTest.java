@@ -72,7 +72,7 @@ public class EventsTest {
   @Test
   void aScriptThatBlocksANodeIsKilledOncePerTimeDown() {
     s.pong = "BUSY Redis is busy running a script";
-    s.run(5_000);
+    s.run(10_000);
     assertThat(s.all(CoreAction.KillScript.class))
         .extracting(k -> k.target().address())
         .containsOnlyOnce(MASTER);

@@ -2,60 +2,88 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Records a node's {@code BUSY} replies since its last valid one, and the attempt to end them. */
+/**
+ * Records a node's {@code BUSY} replies since its last valid one, and the attempt to end them.
+ *
+ * <p>Redis serves clients only at every 100,000th Lua instruction. If a script spends its time in
+ * {@code redis.call}, each reply takes seconds, so a gap between two replies shows nothing.
+ */
 @NullMarked
 public final class ScriptSigns {
   private static final long NEVER = Long.MIN_VALUE / 4;
 
-  /** A busy node is queried every second. After this time without a reply, it is merely silent. */
-  private static final long REPLY_MILLIS = 3_000;
+  /** How long a failover waits for a kill, because the node may have frozen since its reply. */
+  private static final long KILL_MILLIS = 6_000;
 
-  /**
-   * Fewer replies do not show that a kill has failed. Two requests can be queued before it, and
-   * Redis handles further ones before the script stops ({@code scriptInterrupt} in script.c).
-   */
-  private static final int REPLIES_AFTER_KILL = 4;
+  private enum Kill {
+    NEEDED,
+    SENT,
+    ACCEPTED,
+    REFUSED
+  }
 
-  private long busyAt = NEVER;
-  private long killedAt = NEVER;
-  private int repliesSinceKill;
+  private boolean running;
   private boolean function;
+  private Kill kill = Kill.NEEDED;
+  private long firstKillAt = NEVER;
 
-  public void busy(String reply, long now) {
-    busyAt = now;
+  public void busy(String reply) {
+    running = true;
     function = reply.contains("FUNCTION KILL");
-    repliesSinceKill++;
   }
 
   /** The connection has failed, so the script may have ended unnoticed. */
   public void lostContact() {
-    busyAt = NEVER;
+    running = false;
   }
 
   public void reset() {
-    busyAt = NEVER;
-    killedAt = NEVER;
+    running = false;
+    kill = Kill.NEEDED;
+    firstKillAt = NEVER;
   }
 
-  public boolean isRunning(long now) {
-    return now - busyAt < REPLY_MILLIS;
+  public boolean isRunning() {
+    return running;
   }
 
   public boolean isFunction() {
     return function;
   }
 
+  public boolean needsKill() {
+    return running && kill == Kill.NEEDED;
+  }
+
   public void kill(long now) {
-    killedAt = now;
-    repliesSinceKill = 0;
+    kill = Kill.SENT;
+    firstKillAt = killSent() ? firstKillAt : now;
+  }
+
+  /** The kill is sent again after the next {@code BUSY} reply. */
+  public void killLost() {
+    if (kill == Kill.SENT) {
+      kill = Kill.NEEDED;
+      lostContact();
+    }
+  }
+
+  /** Returns whether this is the first reply to a kill of the current script. */
+  public boolean killAnswered(boolean accepted) {
+    boolean first = killSent() && (kill == Kill.NEEDED || kill == Kill.SENT);
+    if (first) {
+      kill = accepted ? Kill.ACCEPTED : Kill.REFUSED;
+      running = true;
+    }
+    return first;
   }
 
   public boolean killSent() {
-    return killedAt != NEVER;
+    return firstKillAt != NEVER;
   }
 
   /** Whether a kill was sent, and may still take effect. */
   public boolean awaitsKill(long now) {
-    return now - killedAt < REPLY_MILLIS && repliesSinceKill < REPLIES_AFTER_KILL;
+    return kill != Kill.REFUSED && now - firstKillAt < KILL_MILLIS;
   }
 }

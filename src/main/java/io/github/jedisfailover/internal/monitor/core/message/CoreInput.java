@@ -130,8 +130,18 @@ public sealed interface CoreInput {
   /** A PING left for the socket now; it may have waited for its thread since it was asked for. */
   record PingSent(Target target) implements FromLink {}
 
-  /** Any reply to PING: {@code PONG}, or the text of an error. */
+  /**
+   * Any reply to PING: {@code PONG}, or the text of an error. A {@code BUSY} reply to another
+   * command counts too, because a PING would have got the same.
+   */
   record Pong(Target target, String reply) implements FromLink {}
+
+  /**
+   * A result of {@link CoreAction.KillScript}, which is sent over up to two connections.
+   *
+   * @param reply {@code OK} or the text of an error; empty if the connection has failed
+   */
+  record KillAnswered(Target.Redis target, String reply) implements FromLink {}
 
   /**
    * A reply to INFO.

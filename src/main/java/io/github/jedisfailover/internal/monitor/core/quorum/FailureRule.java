@@ -63,7 +63,7 @@ public final class FailureRule {
    */
   private static FailureTable.Script script(CoreState s, Group g) {
     ScriptSigns script = g.master().link.script;
-    boolean running = script.isRunning(s.now);
+    boolean running = script.isRunning();
     boolean mayEnd = script.killSent() ? script.awaitsKill(s.now) : running;
     boolean decided = s.elected ? g.term().isObjectivelyDown() : g.term().isSilent();
     if (mayEnd && !decided && s.departures.livingMaster()) {

@@ -53,7 +53,7 @@ public final class SuspicionRule {
   /** How long neither this monitor nor a replica has heard from the master. */
   public long silence(Group g) {
     LinkHealth link = g.master().link;
-    if (link.script.isRunning(s.now)) {
+    if (link.script.isRunning()) {
       return link.silence(s.now);
     }
     return Math.min(link.host.rejects() ? 0 : link.silence(s.now), s.now - g.suspicion.heardAt());

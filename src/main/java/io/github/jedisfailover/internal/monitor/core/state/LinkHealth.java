@@ -137,8 +137,9 @@ public final class LinkHealth {
   }
 
   /** The script has also blocked the request before the PING, so that wait counts as silence. */
-  public void repliedBusy(String reply, long now) {
-    script.busy(reply, now);
+  public void repliedBusy(String reply) {
+    script.busy(reply);
+    pingUnsent = false;
     actPing -= pingQueuedMillis;
     pingQueuedMillis = 0;
   }

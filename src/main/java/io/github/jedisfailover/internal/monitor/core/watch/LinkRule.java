@@ -18,7 +18,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 
 /** What comes of links: up, down, pings and their answers, and connections that only seem to be. */
 public final class LinkRule {
-  /** A failover waits for the replies that follow a {@code SCRIPT KILL}. */
+  /** After a {@code SCRIPT KILL}, only a valid reply ends the suspicion of the master. */
   private static final long PING_AFTER_KILL_MILLIS = 50;
 
   private final CoreState s;
@@ -91,13 +91,15 @@ public final class LinkRule {
         s.report(g, CoreAction.Level.DEBUG, "-cmd-link-reconnection", payload);
       }
       if (in.sign() == CoreInput.LinkDown.Sign.BUSY) {
-        n.link.repliedBusy(in.reason(), s.now);
+        n.link.repliedBusy(in.reason());
       } else {
         n.link.script.lostContact();
       }
       g.failover().linkLost(n);
     } else if (input instanceof CoreInput.Pong in) {
       pong(n, in);
+    } else if (input instanceof CoreInput.KillAnswered in) {
+      ScriptKillRule.onReply(n, in.reply());
     } else if (input instanceof CoreInput.HelloSaid) {
       n.helloSaid(s.now);
     } else if (input instanceof CoreInput.SavePointsRead in) {
@@ -126,7 +128,7 @@ public final class LinkRule {
     if (refusesWrites || pong) {
       n.process().endReboot(); // it has loaded its data
     } else if (error == ServerError.BUSY) {
-      n.link.repliedBusy(in.reply(), s.now);
+      n.link.repliedBusy(in.reply());
     }
   }
 
@@ -194,7 +196,8 @@ public final class LinkRule {
     }
     long age = s.period(Period.MIN_LINK_RECONNECT);
     for (WatchedNode n : g.nodes()) {
-      if (n.link.seemsHalfOpen(s.now, age, g.settings.downAfterMillis() / 2)) {
+      if (!n.link.script.isRunning()
+          && n.link.seemsHalfOpen(s.now, age, g.settings.downAfterMillis() / 2)) {
         cut(n.link, n.target);
       }
     }

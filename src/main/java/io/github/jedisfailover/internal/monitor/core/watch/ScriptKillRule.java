@@ -18,16 +18,26 @@ final class ScriptKillRule {
 
   static void killIfDue(CoreState s, Group g, WatchedNode n) {
     ScriptSigns script = n.link.script;
-    if (!script.isRunning(s.now) || script.killSent()) {
+    if (!script.needsKill()) {
       return;
     }
     if (n.sDown() || n == g.master() && !s.tilt && FailureRule.observe(s, g).isOverdue()) {
-      script.kill(s.now);
       s.act(new CoreAction.KillScript(n.target, script.isFunction()));
-      s.logWarning(
-          g,
-          "A script has blocked %s for downAfter. Sending %s KILL, which ends it unless it has written"
-              .formatted(n.address(), script.isFunction() ? "FUNCTION" : "SCRIPT"));
+      if (!script.killSent()) {
+        s.logWarning(
+            g,
+            "A script has blocked %s for downAfter. Sending %s KILL, which ends it unless it has written"
+                .formatted(n.address(), script.isFunction() ? "FUNCTION" : "SCRIPT"));
+      }
+      script.kill(s.now);
+    }
+  }
+
+  static void onReply(WatchedNode n, String reply) {
+    if (reply.isEmpty()) {
+      n.link.script.killLost();
+    } else {
+      n.link.script.killAnswered(reply.equals("OK") || reply.startsWith("NOTBUSY"));
     }
   }
 }

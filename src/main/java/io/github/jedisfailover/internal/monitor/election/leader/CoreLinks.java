@@ -6,13 +6,12 @@ import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
-import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -66,24 +65,14 @@ final class CoreLinks {
    */
   void execute(CoreAction.ToLink command) {
     NodeAddress node = command.target().address();
-    if (command instanceof CoreAction.KillScript kill && !connections.containsKey(node)) {
-      killScript(node, kill.function());
-      return;
+    if (command instanceof CoreAction.KillScript kill) {
+      // A node cannot be seized during a script, and a kill changes neither data nor roles.
+      context.emit(new ElectionAction.KillScript(kill, context.dialAddress(node)));
     }
     links
         .carrier(node)
         .filter(link -> link.seizure == connections.get(node))
         .ifPresent(link -> addresses.execute(command, link));
-  }
-
-  /**
-   * A node cannot be seized during a script. The kill needs no seizure, because it changes neither
-   * data nor roles.
-   */
-  private void killScript(NodeAddress node, boolean function) {
-    NodeChannel channel = context.connect(node, context.dialAddress(node), loss -> {});
-    channel.send(
-        List.of(List.of(function ? "FUNCTION" : "SCRIPT", "KILL")), replies -> channel.close());
   }
 
   void open(NodeAddress node) {

@@ -25,6 +25,9 @@ public sealed interface ElectionAction {
   /** Tries a TCP handshake, which results in one {@link ElectionInput.Dialed}. */
   record Dial(CoreAction.Dial dial, NodeAddress route) implements ElectionAction {}
 
+  /** Kills a script over a new connection. The result is an {@link ElectionInput.KillAnswered}. */
+  record KillScript(CoreAction.KillScript kill, NodeAddress route) implements ElectionAction {}
+
   /** Adds a host name to the configured nodes, so that it is resolved like them. */
   record AddNode(NodeAddress name) implements ElectionAction {}
 

@@ -56,6 +56,9 @@ public sealed interface ElectionInput {
   /** The result of an {@link ElectionAction.Dial}. */
   record Dialed(CoreInput.Dialed result) implements ElectionInput {}
 
+  /** The result of an {@link ElectionAction.KillScript}. */
+  record KillAnswered(CoreInput.KillAnswered result) implements ElectionInput {}
+
   /** A heartbeat or a hello message has arrived. */
   record Message(NodeAddress node, String channel, String text) implements ElectionInput {}
 
