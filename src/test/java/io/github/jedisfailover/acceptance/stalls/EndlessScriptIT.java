@@ -1,6 +1,7 @@
 package io.github.jedisfailover.acceptance.stalls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.linesOf;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.ProductionAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +52,7 @@ class EndlessScriptIT {
 
   enum Monitors {
     LEADER,
-    /** The leader is elected during the script, and authenticates as an ACL user. */
+    /** The leader is elected during the script, and has the ACL user that init writes. */
     NEW_LEADER,
     VOTERS
   }
@@ -134,12 +136,27 @@ class EndlessScriptIT {
 
   private RedisFailoverClient startFollower(RedisFailoverClient leader) {
     for (RedisNode node : stage.group().nodes()) {
-      node.command("ACL", "SETUSER", "app", "on", ">other", "~*", "&*", "+@all");
+      node.command("ACL", ("SETUSER " + monitorOfTheSample()).split(" "));
     }
     RedisFailoverClient client =
-        stage.client(Map.of("downAfter", downAfter, "user", "app", "password", "other"));
+        stage.client(
+            Map.of(
+                "downAfter",
+                downAfter,
+                "monitorUser",
+                "monitor",
+                "monitorPassword",
+                "monitor-secret"));
     stage.awaitHealthy(leader, client);
     return client;
+  }
+
+  private static String monitorOfTheSample() {
+    return linesOf(ProductionAccess.SAMPLE.resolve("users.acl")).stream()
+        .filter(line -> line.startsWith("user monitor "))
+        .map(line -> line.substring("user ".length()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private RedisFailoverClient startVoters() {

@@ -119,6 +119,18 @@ class BusyMasterTest {
     assertThat(world.events()).contains("+sdown");
   }
 
+  @Test
+  void aMissingPermissionIsLoggedOnce() {
+    runUntilKill();
+    answerKill("NOPERM this user has no permissions to run the 'script|kill' command");
+    answerKill("NOPERM this user has no permissions to run the 'script|kill' command");
+
+    assertThat(world.all(CoreAction.Note.class))
+        .filteredOn(note -> note.text().contains("+script|kill"))
+        .extracting(CoreAction.Note::level)
+        .containsExactly(CoreAction.Level.WARNING);
+  }
+
   private void answerKill(String reply) {
     world.give(new CoreInput.KillAnswered(Script.redis(MASTER), reply));
   }

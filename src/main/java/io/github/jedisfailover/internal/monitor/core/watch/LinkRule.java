@@ -99,7 +99,7 @@ public final class LinkRule {
     } else if (input instanceof CoreInput.Pong in) {
       pong(n, in);
     } else if (input instanceof CoreInput.KillAnswered in) {
-      ScriptKillRule.onReply(n, in.reply());
+      ScriptKillRule.onReply(s, g, n, in.reply());
     } else if (input instanceof CoreInput.HelloSaid) {
       n.helloSaid(s.now);
     } else if (input instanceof CoreInput.SavePointsRead in) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.watch;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.decision.ScriptSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.quorum.FailureRule;
@@ -33,11 +34,18 @@ final class ScriptKillRule {
     }
   }
 
-  static void onReply(WatchedNode n, String reply) {
+  static void onReply(CoreState s, Group g, WatchedNode n, String reply) {
+    ScriptSigns script = n.link.script;
     if (reply.isEmpty()) {
-      n.link.script.killLost();
-    } else {
-      n.link.script.killAnswered(reply.equals("OK") || reply.startsWith("NOTBUSY"));
+      script.killLost();
+      return;
+    }
+    boolean first = script.killAnswered("OK".equals(reply) || reply.startsWith("NOTBUSY"));
+    if (first && ServerError.of(reply) == ServerError.NOPERM) {
+      s.logWarning(
+          g,
+          "Cannot kill the script on %s (%s). Grant +%s|kill to the monitor's user on every node"
+              .formatted(n.address(), reply, script.isFunction() ? "function" : "script"));
     }
   }
 }

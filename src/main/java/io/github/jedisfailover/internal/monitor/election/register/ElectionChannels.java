@@ -14,7 +14,10 @@ public final class ElectionChannels {
   /** The channels of a monitor. Redis rejects these rules for a user that has all channels. */
   public static final String ACL_CHANNELS = "&__jedis_failover__:* &__sentinel__:hello";
 
-  /** The commands of a monitor. */
+  /**
+   * The commands that a monitor needs. They omit the optional {@code +function|kill}, for which
+   * Redis 6.2 would reject the whole {@code ACL SETUSER}.
+   */
   public static final String ACL_COMMANDS =
       "+multi +exec +discard +ping +info +slaveof"
           + " +subscribe +psubscribe +publish +pubsub|numsub +config|get +config|set +config|rewrite"
