@@ -278,7 +278,7 @@ class ReplyParityIT {
 
   private static boolean goesToReplicas(List<String> words) {
     CommandArguments command = ParityNode.command(words);
-    return new CommandClassifier().classify(command) == CommandIntent.ANY_NODE
+    return CommandClassifier.classify(command) == CommandIntent.ANY_NODE
         && !CommandTraits.has(command, CommandTraits.Trait.UNREPLICATED_READ);
   }
 }

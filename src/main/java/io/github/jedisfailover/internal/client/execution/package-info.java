@@ -2,8 +2,8 @@
  * Runs one command: routes it, repeats it where that is safe, and says what became of it where it
  * is not.
  *
- * <p><b>Why</b> two paths: the first attempt does a look-up, a borrow and a call, and nothing else;
- * deadlines, back-off and breakers cost something only after the first failure. Resilience4j counts
- * attempts and spaces them; the waiting is ours, because news of the topology must end it.
+ * <p><b>Why</b> one path for all attempts: a shortcut for the first one needs its own copy of each
+ * rule. The state for retries is created only at the first failure. Resilience4j counts attempts
+ * and spaces them; the waiting is ours, because news of the topology must end it.
  */
 package io.github.jedisfailover.internal.client.execution;

@@ -14,7 +14,6 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.search.SearchProtocol;
 
 class CommandClassifierTest {
-  private final CommandClassifier classifier = new CommandClassifier();
 
   @ParameterizedTest(name = "{0} -> {1}: {2}")
   @CsvSource(
@@ -112,20 +111,20 @@ class CommandClassifierTest {
           NOSUCH k             | MASTER_ONLY | unknown commands are never guessed
           """)
   void classifies(String command, CommandIntent expected, String why) {
-    assertThat(classifier.classify(arguments(command))).as(why).isEqualTo(expected);
+    assertThat(CommandClassifier.classify(arguments(command))).as(why).isEqualTo(expected);
     // The same command as Jedis' own methods send it: by enum constant, through the cache.
     Protocol.Command known = known(command);
     if (known != null) {
-      assertThat(classifier.classify(withName(known, command))).as(why).isEqualTo(expected);
+      assertThat(CommandClassifier.classify(withName(known, command))).as(why).isEqualTo(expected);
     }
   }
 
   @Test
   void everyCommandOfJedisIsClassifiedAsItsNameAlone() {
     for (Protocol.Command command : Protocol.Command.values()) {
-      assertThat(classifier.classify(new CommandArguments(command)))
+      assertThat(CommandClassifier.classify(new CommandArguments(command)))
           .as(command.name())
-          .isEqualTo(classifier.classify(arguments(command.name())));
+          .isEqualTo(CommandClassifier.classify(arguments(command.name())));
     }
   }
 
@@ -133,13 +132,15 @@ class CommandClassifierTest {
   void enumsOfModulesAreClassifiedByTheirWireName() {
     for (int i = 0; i < 2; i++) { // the second time from the cache
       assertThat(
-              classifier.classify(
+              CommandClassifier.classify(
                   new CommandArguments(RedisBloomProtocol.BloomFilterCommand.EXISTS)))
           .isEqualTo(CommandIntent.ANY_NODE);
       assertThat(
-              classifier.classify(new CommandArguments(RedisBloomProtocol.BloomFilterCommand.ADD)))
+              CommandClassifier.classify(
+                  new CommandArguments(RedisBloomProtocol.BloomFilterCommand.ADD)))
           .isEqualTo(CommandIntent.MASTER_ONLY);
-      assertThat(classifier.classify(new CommandArguments(SearchProtocol.SearchCommand.CURSOR)))
+      assertThat(
+              CommandClassifier.classify(new CommandArguments(SearchProtocol.SearchCommand.CURSOR)))
           .isEqualTo(CommandIntent.MASTER_ONLY);
     }
   }

@@ -77,7 +77,7 @@ class ServerFlagsIT {
       }
       boolean reading = known.flags().contains("readonly");
       CommandArguments command = command(known.name());
-      CommandIntent intent = new CommandClassifier().classify(command);
+      CommandIntent intent = CommandClassifier.classify(command);
       if (intent == CommandIntent.ANY_NODE) {
         assertThat(reading).as("%s is sent to replicas", known.name()).isTrue();
         assertThat(known.flags()).as(known.name()).doesNotContain("write", "blocking", "pubsub");

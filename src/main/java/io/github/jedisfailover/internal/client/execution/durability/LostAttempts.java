@@ -23,9 +23,10 @@ public final class LostAttempts {
     }
   }
 
-  private final List<Verdict> verdicts = new ArrayList<>();
+  private List<Verdict> verdicts = List.of();
 
   public void add(SentWrite write, Progress master) {
+    verdicts = new ArrayList<>(verdicts);
     verdicts.add(new Verdict(write, master.position().history()));
   }
 
@@ -40,11 +41,12 @@ public final class LostAttempts {
     if (!verdicts.stream().allMatch(verdict -> verdict.holdsAt(node, master))) {
       return false;
     }
-    verdicts.replaceAll(verdict -> new Verdict(verdict.write(), master.position().history()));
+    String latest = master.position().history();
+    verdicts = verdicts.stream().map(verdict -> new Verdict(verdict.write(), latest)).toList();
     return true;
   }
 
   public void clear() {
-    verdicts.clear();
+    verdicts = List.of();
   }
 }

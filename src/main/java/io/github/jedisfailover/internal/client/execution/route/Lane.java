@@ -4,6 +4,8 @@ import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A node as a call sees it: its pool and, for a replica, its breaker.
@@ -50,6 +52,13 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
   /** A master that runs an expensive read of this client does not count as unresponsive. */
   public boolean isUnresponsiveMaster() {
     return breaker == null && pool.evidence().isUnresponsive() && !pool.evidence().isBusy();
+  }
+
+  /** Returns a longer copy, so that a call without failures needs no lists of its own. */
+  public List<Lane> addedTo(List<Lane> others) {
+    List<Lane> all = new ArrayList<>(others);
+    all.add(this);
+    return all;
   }
 
   public boolean isReplica() {

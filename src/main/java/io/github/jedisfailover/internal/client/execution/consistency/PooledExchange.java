@@ -1,6 +1,5 @@
-package io.github.jedisfailover.internal.client.execution.call;
+package io.github.jedisfailover.internal.client.execution.consistency;
 
-import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import org.jspecify.annotations.NullMarked;
@@ -14,14 +13,14 @@ import redis.clients.jedis.CommandObject;
  * @param <T> the result of the read
  */
 @NullMarked
-final class PooledExchange<T> implements Exchange<T> {
+public final class PooledExchange<T> implements Exchange<T> {
   private final NodeConnection connection;
   private final CommandObject<T> command;
   private @Nullable CommandArguments before;
   private int timeoutMillis;
   private @Nullable CommandArguments after;
 
-  PooledExchange(NodeConnection connection, CommandObject<T> command) {
+  public PooledExchange(NodeConnection connection, CommandObject<T> command) {
     this.connection = connection;
     this.command = command;
   }
