@@ -44,7 +44,7 @@ public final class FailoverConfig {
   private final RetryPolicy retry;
   private final boolean retryWrites;
   private final String retryWritesKeyPrefix;
-  private final boolean socketTimeoutExplicit;
+  private final TimeoutOrigin socketTimeoutOrigin;
   private final Duration callTimeout; // null unless set
   private final Duration commandTimeout; // null unless set
   private final Duration startTimeout;
@@ -74,7 +74,7 @@ public final class FailoverConfig {
     this.retry = b.retry;
     this.retryWrites = b.retryWrites;
     this.retryWritesKeyPrefix = b.retryWritesKeyPrefix;
-    this.socketTimeoutExplicit = b.socketTimeoutExplicit;
+    this.socketTimeoutOrigin = b.resolvedOrigin();
     this.callTimeout = b.callTimeout;
     this.commandTimeout = b.commandTimeout;
     this.startTimeout = b.startTimeout;
@@ -118,7 +118,7 @@ public final class FailoverConfig {
     copy.retry = retry;
     copy.retryWrites = retryWrites;
     copy.retryWritesKeyPrefix = retryWritesKeyPrefix;
-    copy.socketTimeoutExplicit = socketTimeoutExplicit;
+    copy.socketTimeoutOrigin = socketTimeoutOrigin;
     copy.callTimeout = callTimeout;
     copy.commandTimeout = commandTimeout;
     copy.startTimeout = startTimeout;
@@ -260,10 +260,7 @@ public final class FailoverConfig {
    *     of 2 s and was not {@linkplain Builder#socketTimeout set explicitly}
    */
   public boolean writesOutlastSocketTimeout() {
-    return retryWrites
-        && !socketTimeoutExplicit
-        && commandTimeout == null
-        && clientConfig.getSocketTimeoutMillis() == Protocol.DEFAULT_TIMEOUT;
+    return retryWrites && socketTimeoutOrigin == TimeoutOrigin.DEFAULT;
   }
 
   /**
@@ -297,8 +294,7 @@ public final class FailoverConfig {
    */
   public int checkTimeoutMillis() {
     int socket = clientConfig.getSocketTimeoutMillis();
-    boolean supplied =
-        commandTimeout != null && !socketTimeoutExplicit && socket == commandTimeout.toMillis();
+    boolean supplied = socketTimeoutOrigin == TimeoutOrigin.COMMAND_TIMEOUT;
     return supplied && socket > Protocol.DEFAULT_TIMEOUT ? Protocol.DEFAULT_TIMEOUT : 0;
   }
 
@@ -404,7 +400,7 @@ public final class FailoverConfig {
     private RetryPolicy retry = RetryPolicy.DEFAULT;
     private boolean retryWrites;
     private String retryWritesKeyPrefix = "jedis-failover-sent-";
-    private boolean socketTimeoutExplicit;
+    private TimeoutOrigin socketTimeoutOrigin = TimeoutOrigin.DEFAULT;
     private Duration callTimeout;
     private Duration commandTimeout;
     private Duration startTimeout = Duration.ofSeconds(10);
@@ -435,12 +431,24 @@ public final class FailoverConfig {
     }
 
     Builder socketTimeouts(Duration connect, Duration reply) {
-      return clientConfig(
+      clientConfig =
           DefaultJedisClientConfig.builder()
-              .from(clientConfig)
+              .from(withSocketTimeout(reply))
               .connectionTimeoutMillis((int) connect.toMillis())
-              .socketTimeoutMillis((int) reply.toMillis())
-              .build());
+              .build();
+      socketTimeoutOrigin = socketTimeoutOrigin.then(TimeoutOrigin.PRESET);
+      return this;
+    }
+
+    private JedisClientConfig withSocketTimeout(Duration timeout) {
+      return DefaultJedisClientConfig.builder()
+          .from(clientConfig)
+          .socketTimeoutMillis((int) timeout.toMillis())
+          .build();
+    }
+
+    private TimeoutOrigin resolvedOrigin() {
+      return socketTimeoutOrigin.resolved(clientConfig.getSocketTimeoutMillis(), commandTimeout);
     }
 
     Builder backoff(Duration initial, Duration max) {
@@ -526,7 +534,11 @@ public final class FailoverConfig {
      * @return this builder
      */
     public Builder clientConfig(JedisClientConfig config) {
-      this.clientConfig = Objects.requireNonNull(config, "clientConfig");
+      Objects.requireNonNull(config, "clientConfig");
+      if (config.getSocketTimeoutMillis() != clientConfig.getSocketTimeoutMillis()) {
+        socketTimeoutOrigin = socketTimeoutOrigin.then(TimeoutOrigin.CLIENT_CONFIG);
+      }
+      this.clientConfig = config;
       return this;
     }
 
@@ -541,8 +553,9 @@ public final class FailoverConfig {
      */
     public Builder socketTimeout(Duration timeout) {
       Checks.between("socketTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
-      this.socketTimeoutExplicit = true;
-      return socketTimeouts(Duration.ofMillis(clientConfig.getConnectionTimeoutMillis()), timeout);
+      socketTimeoutOrigin = TimeoutOrigin.SETTING;
+      clientConfig = withSocketTimeout(timeout);
+      return this;
     }
 
     /**
@@ -673,26 +686,20 @@ public final class FailoverConfig {
      */
     public Builder commandTimeout(Duration timeout) {
       Checks.between("commandTimeout", timeout, Duration.ofMillis(1), Duration.ofHours(1));
-      if (commandTimeout != null
-          && !socketTimeoutExplicit
-          && clientConfig.getSocketTimeoutMillis() == commandTimeout.toMillis()) {
+      if (resolvedOrigin() == TimeoutOrigin.COMMAND_TIMEOUT) {
         // A copied configuration contains the socket timeout that the previous value has supplied.
-        socketTimeouts(Duration.ofMillis(clientConfig.getConnectionTimeoutMillis()), timeout);
+        socketTimeoutOrigin = TimeoutOrigin.COMMAND_TIMEOUT;
+        clientConfig = withSocketTimeout(timeout);
       }
       this.commandTimeout = timeout;
       return this;
     }
 
     private JedisClientConfig clientConfigWithCommandTimeout() {
-      if (commandTimeout == null
-          || socketTimeoutExplicit
-          || clientConfig.getSocketTimeoutMillis() != Protocol.DEFAULT_TIMEOUT) {
-        return clientConfig;
-      }
-      return DefaultJedisClientConfig.builder()
-          .from(clientConfig)
-          .socketTimeoutMillis((int) commandTimeout.toMillis())
-          .build();
+      boolean due =
+          resolvedOrigin() == TimeoutOrigin.COMMAND_TIMEOUT
+              && clientConfig.getSocketTimeoutMillis() != commandTimeout.toMillis();
+      return due ? withSocketTimeout(commandTimeout) : clientConfig;
     }
 
     /**

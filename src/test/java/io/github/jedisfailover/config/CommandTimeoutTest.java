@@ -37,6 +37,22 @@ class CommandTimeoutTest {
   }
 
   @Test
+  void aPresetKeepsItsSocketTimeoutAlsoIfAnEarlierValueWasEqual() {
+    FailoverConfig.Builder preset =
+        builder().preset(Preset.FAST_FAILOVER).commandTimeout(Duration.ofSeconds(1));
+    assertThat(timeouts(preset.build().toBuilder().commandTimeout(MINUTE)))
+        .contains("socket 1000,", "check 0");
+  }
+
+  @Test
+  void aCopiedClientConfigKeepsTheOriginOfItsSocketTimeout() {
+    FailoverConfig config = builder().commandTimeout(MINUTE).build();
+    assertThat(timeouts(builder().clientConfig(config.clientConfig()).commandTimeout(MINUTE)))
+        .isEqualTo(timeouts(config.toBuilder().clientConfig(config.clientConfig())))
+        .endsWith("check 2000");
+  }
+
+  @Test
   void aShortValueAppliesToEverything() {
     assertThat(timeouts(builder().commandTimeout(Duration.ofMillis(250))))
         .isEqualTo("call 250, socket 250, fail fast 250, check 0");

@@ -9,8 +9,8 @@ import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
-import io.github.jedisfailover.internal.client.pool.socket.Timeouts;
 import io.github.jedisfailover.internal.client.probe.Probes;
+import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.io.IOException;
 import java.util.Optional;
@@ -246,7 +246,7 @@ final class TrackingLoop implements AutoCloseable {
   private long timeoutNanos() {
     FailoverConfig config = settings.get();
     int millis =
-        Timeouts.shorter(
+        LimitRule.shorter(
             config.clientConfig().getSocketTimeoutMillis(), config.checkTimeoutMillis());
     return millis > 0 ? TimeUnit.MILLISECONDS.toNanos(millis) : config.callTimeout().toNanos();
   }

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import io.github.jedisfailover.internal.discovery.LateLogin;
 import java.time.Duration;
 import java.util.Optional;
@@ -92,7 +93,7 @@ final class MasterCheck implements AutoCloseable {
     boolean connected = master.hasOpenConnection();
     if (master.jedisPool().getNumIdle() > 0) {
       try (NodeConnection idle = master.borrow(Duration.ZERO, null)) {
-        idle.limit(TIMEOUT_MILLIS);
+        idle.timeouts().apply(TimeLimits.each(TIMEOUT_MILLIS));
         return examine(master, idle, rejection);
       } catch (JedisException e) {
         connected = ServerError.of(e) != ServerError.NOAUTH && master.isInUse();

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.List;
@@ -66,7 +65,7 @@ final class ForgottenConnections {
     try {
       checks.put(connection, new Object());
       startComparing();
-      ConnectLimit.applyTo(connection.socket());
+      connection.timeouts().beginCheck();
       connection.ask(PING);
       connection.questions().replyWithin(0); // An error is a reply too.
       connection.socket().outlivedTimeouts(timeouts);
@@ -74,7 +73,7 @@ final class ForgottenConnections {
       connection.setBroken();
     } finally {
       checks.remove(connection);
-      connection.socket().limitSteps(0, 0);
+      connection.timeouts().endCheck();
     }
     return !connection.isBroken();
   }

@@ -5,7 +5,6 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
@@ -144,7 +143,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     long askedAt = clock.nanos();
     NodeConnection made = NodeConnection.of(socket, live.era(), live.ends());
 
-    ConnectLimit.applyTo(made.socket());
+    made.timeouts().beginCheck();
     live.add(made);
     boolean ready = false;
     long begin = meter.begin();
@@ -242,9 +241,9 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   /** Not by Jedis' own check, which logs a failure: a call would wait for the log. */
   private boolean answers(NodeConnection connection) {
     try {
-      ConnectLimit.applyTo(connection.socket());
+      connection.timeouts().beginCheck();
       boolean there = connection.isConnected() && connection.ping();
-      connection.socket().limitSteps(0, 0);
+      connection.timeouts().endCheck();
       return there;
     } catch (JedisException e) {
       return false;
@@ -294,10 +293,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       return false;
     }
     try {
-      connection.socket().limitCheck(0, 0);
+      connection.timeouts().beginIdleCheck();
       logInAgain(connection);
       boolean answered = connection.ping();
-      connection.socket().limitSteps(0, 0);
+      connection.timeouts().endCheck();
       return answered;
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);

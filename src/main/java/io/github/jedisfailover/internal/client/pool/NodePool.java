@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
@@ -326,7 +325,7 @@ public final class NodePool {
     boolean master = false;
     try {
       long askedAt = clock.nanos();
-      ConnectLimit.applyTo(lent.socket());
+      lent.timeouts().beginCheck();
       lent.ask(HelloRole.QUERY);
       master = HelloRole.allowsMaster(lent.questions().replyWithin(0));
       evidence().sawRole(master, askedAt);
@@ -336,7 +335,7 @@ public final class NodePool {
       lent.setBroken();
       throw e;
     } finally {
-      lent.socket().limitSteps(0, 0);
+      lent.timeouts().endCheck();
       if (!master) {
         distrustConnectionsAsOldAs(lent);
         lent.setBroken(); // The name or the proxy may lead to the master by now.

@@ -51,7 +51,7 @@ public final class PubSubLink implements AutoCloseable {
     } catch (IOException e) {
       throw new JedisConnectionException(e);
     }
-    connection.setSoTimeout(connection.socket().forCheck(millis));
+    connection.setSoTimeout(connection.timeouts().forCheck(millis));
     connection.onSilence(
         () -> {
           try {

@@ -13,12 +13,13 @@ import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.socket.ConnectLimit;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import io.github.jedisfailover.internal.client.routing.limits.StallWait;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import redis.clients.jedis.CommandArguments;
@@ -80,8 +81,8 @@ final class Iteration extends Connection {
         turn,
         context.clock().nanos(),
         (lane, rounds) -> {
-          try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
-            Attempt.limit(lane, connection, rounds);
+          try (NodeConnection connection = Attempt.borrow(lane, rounds.plan())) {
+            Attempt.limit(lane, connection, rounds.plan(), StallWait.NONE);
             if (!catchUp.isDone(lane, connection)) {
               return ReplicaCatchUpWait.BEHIND;
             }
@@ -100,8 +101,7 @@ final class Iteration extends Connection {
       ConnectLimit.set(Deadline.sendBy(context.config(), deadline.start()), 0);
       Duration left = Duration.ofNanos(Math.max(0, deadline.leftNanos()));
       try (NodeConnection connection = home.lane().pool().borrow(left, null)) {
-        connection.limit(
-            Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos()));
+        connection.timeouts().apply(context.limits(deadline.start()));
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
           throw CursorSteps.lost(command, "was issued before a restart of " + address(), null);
         }

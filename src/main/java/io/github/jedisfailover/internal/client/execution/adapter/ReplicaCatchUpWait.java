@@ -8,9 +8,10 @@ import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.NodePool;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.socket.ConnectLimit;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -52,10 +53,10 @@ record ReplicaCatchUpWait(@Nullable Position position) {
       return NONE;
     }
     NodePool pool = master.pool();
-    int millis = MasterSilence.patienceMillis(pool.evidence());
-    ConnectLimit.set(0, millis);
+    TimeLimits limits = TimeLimits.each(MasterSilence.patienceMillis(pool.evidence()));
+    ConnectLimit.set(limits);
     try (NodeConnection connection = pool.borrow(TIMEOUT, null)) {
-      connection.limit(millis);
+      connection.timeouts().apply(limits);
       return ReplicationInfo.ask(connection)
           .map(progress -> new ReplicaCatchUpWait(progress.position()))
           .orElse(NONE);

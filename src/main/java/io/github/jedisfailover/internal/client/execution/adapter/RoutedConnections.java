@@ -82,7 +82,8 @@ public final class RoutedConnections implements ConnectionProvider {
   }
 
   public NodeConnection getConnection(long start, Lender lender) {
-    NodeConnection lent = atMaster((lane, rounds) -> Attempt.borrow(lane, rounds, lender), start);
+    NodeConnection lent =
+        atMaster((lane, rounds) -> Attempt.borrow(lane, rounds.plan(), lender), start);
     lent.held();
     return lent;
   }

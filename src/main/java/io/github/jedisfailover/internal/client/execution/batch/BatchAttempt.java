@@ -55,23 +55,13 @@ final class BatchAttempt {
       Lender lender,
       WriteProtection protection) {
     BatchAttempt attempt = new BatchAttempt();
-    ReadGuard.Call guard = rounds.guard();
-    try (NodeConnection connection = Attempt.borrow(lane, rounds, lender)) {
-      Attempt.limit(lane, connection, rounds);
-      if (rounds.intent() == CommandIntent.MASTER_ONLY) {
-        connection.writingSince(rounds.start());
-      }
+    ReadGuard.Call guard = rounds.plan().guard();
+    try (NodeConnection connection = Attempt.borrow(lane, rounds.plan(), lender)) {
       try {
-        protection.prepare(
-            lane.pool(), connection, commands.get(0).command().getArguments(), rounds.start());
-        protection.outlastStall(lane.pool(), connection, rounds.start());
-        if (protection.markNext(connection)) {
+        CommandArguments first = commands.get(0).command().getArguments();
+        if (Attempt.prepare(lane, connection, first, rounds.plan(), protection)) {
           attempt.uncheckedBytes = UNCHECKED_BYTES;
         }
-        if (protection.isActive()) {
-          connection.limit(rounds.patienceMillis()); // The preparation may have taken time.
-        }
-
         connection.beginBatch(commands.size(), rounds.intent() == CommandIntent.ANY_NODE);
         if (write != null) {
           write.requireSendable();
@@ -97,7 +87,7 @@ final class BatchAttempt {
         if (attempt.replies < attempt.sent) {
           connection.setBroken(); // the rest would be taken for the replies of the next borrower
         }
-        attempt.failure = rounds.explained(e);
+        attempt.failure = rounds.plan().explained(e);
         attempt.doubt =
             write == null
                 ? null

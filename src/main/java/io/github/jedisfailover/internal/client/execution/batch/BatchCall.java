@@ -82,7 +82,7 @@ final class BatchCall {
             ? context.writes().write(context, rounds.deadline())
             : null;
     if (write != null) {
-      rounds.ofDurableWrite();
+      rounds.plan().ofDurableWrite();
     }
   }
 
@@ -275,12 +275,14 @@ final class BatchCall {
       Attempt.book(lane, failure, context.trouble());
       return failure;
     }
-    if (!rounds.hasReadLimits()) {
+    if (!rounds.plan().hasReadLimits()) {
       // Commands that are sent again may be the cause of the failure in a pipeline with writes too.
-      rounds.ofRead(
-          pending.stream()
-              .map(c -> ReadCost.of(c.command().getArguments()))
-              .reduce(ReadCost.QUICK, ReadCost::and));
+      rounds
+          .plan()
+          .ofRead(
+              pending.stream()
+                  .map(c -> ReadCost.of(c.command().getArguments()))
+                  .reduce(ReadCost.QUICK, ReadCost::and));
       if (counted) {
         rounds.applyReadLimits(lane, failure);
       }

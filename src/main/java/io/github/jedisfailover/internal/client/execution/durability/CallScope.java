@@ -9,6 +9,10 @@ import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
+import io.github.jedisfailover.internal.client.routing.limits.Patience;
+import io.github.jedisfailover.internal.client.routing.limits.StallWait;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
@@ -51,6 +55,22 @@ public interface CallScope {
 
   /** Judges a value or an error reply, with the script's text if the client knows it. */
   ReplyEffect effectOf(@Nullable Object reply, CommandArguments command);
+
+  /** Returns the rule for the time limits of an attempt under the current settings. */
+  default LimitRule limitRule() {
+    FailoverConfig config = config();
+    return new LimitRule(
+        config.callTimeout().toNanos(),
+        config.clientConfig().getSocketTimeoutMillis(),
+        failsFast() ? config.checkTimeoutMillis() : 0,
+        isLimited(),
+        config.writesOutlastSocketTimeout());
+  }
+
+  /** Returns the current limits of a call that began at this time, and has no other node to try. */
+  default TimeLimits limits(long start) {
+    return limitRule().of(start, clock().nanos(), Patience.NONE, StallWait.NONE);
+  }
 
   /** Returns the deadline of a call that began at this time. */
   default Deadline deadline(long start) {

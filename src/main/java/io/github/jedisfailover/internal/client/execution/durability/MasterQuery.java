@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.internal.client.lag.Progress;
-import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
@@ -41,13 +40,13 @@ public final class MasterQuery {
   public static Object reply(NodeAddress node, NodeConnection connection, CommandArguments query) {
     Object reply;
     try {
-      ConnectLimit.applyTo(connection.socket());
+      connection.timeouts().beginCheck();
       connection.ask(query);
       reply = connection.questions().replyWithin(0);
     } catch (JedisConnectionException e) {
       throw notSent(node + " did not reply to the check before a retry", e);
     } finally {
-      connection.socket().limitSteps(0, 0);
+      connection.timeouts().endCheck();
     }
     if (reply instanceof JedisDataException error && ReplyEffect.isRefusal(error.getMessage())) {
       throw notSent(node + " refused the check before a retry", error);

@@ -1,9 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.marking;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.durability.CallScope;
-import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -12,6 +10,7 @@ import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.routing.limits.StallWait;
 import io.github.jedisfailover.internal.client.routing.retry.SeparateMarkerRule;
 import io.github.jedisfailover.internal.client.routing.retry.WriteScope;
 import java.util.List;
@@ -76,7 +75,10 @@ public final class WriteProtection {
 
     if (needsMarker()) {
       key =
-          keyFor(connection, OwnCommands.pooled(pool, connection, () -> replyMillis(start)), start);
+          keyFor(
+              connection,
+              OwnCommands.pooled(pool, connection, () -> context.limits(start).replyMillis()),
+              start);
     }
     marks = true;
   }
@@ -98,7 +100,7 @@ public final class WriteProtection {
     key = null;
     Marker sent = prepared.next();
     Object reply =
-        OwnCommands.pooled(pool, connection, () -> replyMillis(start))
+        OwnCommands.pooled(pool, connection, () -> context.limits(start).replyMillis())
             .run(List.of(sent.command()))
             .get(0);
     sent.replied(reply);
@@ -114,9 +116,6 @@ public final class WriteProtection {
   /** Prepares an attempt on a shared connection, which sends the marker itself. */
   public void prepare(NodePool pool, SharedConnection shared, SharedCall write, long start) {
     reset();
-    if (outlastsStall()) {
-      write.outlastTimeoutUntil(stallEnd(start));
-    }
     if (needsMarker()) {
       write.markWith(
           keyFor(
@@ -138,18 +137,12 @@ public final class WriteProtection {
     return prepared != null;
   }
 
-  /** Lets the following commands of a pooled connection wait beyond the socket timeout. */
-  public void outlastStall(NodePool pool, NodeConnection connection, long start) {
-    if (outlastsStall()) {
-      pool.stalls().watch(connection, stallEnd(start));
+  /** Classifies the prepared attempt for the decision whether it waits through a stall. */
+  public StallWait stallWait() {
+    if (!isActive()) {
+      return StallWait.NONE;
     }
-  }
-
-  /** A call that may run twice keeps the time for another attempt. */
-  private long stallEnd(long start) {
-    FailoverConfig config = context.config();
-    long spare = repeatable ? config.clientConfig().getSocketTimeoutMillis() * 1_000_000L : 0;
-    return Deadline.sendBy(config, start) - spare;
+    return repeatable ? StallWait.REPEATABLE : StallWait.REPLY;
   }
 
   private Marker stamp(MarkerKey prepared) {
@@ -173,21 +166,7 @@ public final class WriteProtection {
     return marks && scope == WriteScope.RETRIED;
   }
 
-  private boolean outlastsStall() {
-    return scope.outlastsStall() && context.config().writesOutlastSocketTimeout();
-  }
-
-  private int replyMillis(long start) {
-    return Deadline.replyMillis(
-        context.config(), context.isLimited(), context.clock().nanos() - start);
-  }
-
-  /** A first attempt has its whole socket timeout, even if {@code callTimeout} is shorter. */
   private @Nullable MarkerKey keyFor(NodeConnection connection, OwnCommands server, long start) {
-    FailoverConfig config = context.config();
-    long socketNanos =
-        context.isLimited() ? 0 : config.clientConfig().getSocketTimeoutMillis() * 1_000_000L;
-    return keys.keyFor(
-        connection, server, start + Math.max(config.callTimeout().toNanos(), socketNanos));
+    return keys.keyFor(connection, server, start + context.limitRule().longestNanos());
   }
 }

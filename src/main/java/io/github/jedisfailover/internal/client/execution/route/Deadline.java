@@ -16,14 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Deadline {
-  /** An attempt that begins within this time counts as the start of its call. */
-  private static final long START_MILLIS = 50;
-
-  /**
-   * An attempt near its deadline gets this long, because an aborted write has an unknown outcome.
-   */
-  private static final int SHORTEST_ATTEMPT_MILLIS = 200;
-
   private final MonotonicClock clock;
   private final TopologyView topology;
   private final @Nullable Supplier<FailoverConfig> settings; // Null if the limit is fixed.
@@ -56,28 +48,6 @@ public final class Deadline {
   /** Returns when a call must have a connection and have sent its command. */
   public static long sendBy(FailoverConfig config, long start) {
     return start + config.callTimeout().toNanos();
-  }
-
-  /**
-   * Returns how long an attempt may wait for its reply, or 0 for the socket timeout. An attempt at
-   * the start of a call has its whole socket timeout, as in Jedis, also if that is longer than
-   * {@code callTimeout}. A later attempt has only the time that is left. That time is rounded up,
-   * because an attempt that times out before the deadline would be followed by another one.
-   *
-   * @param limited whether a view's {@code within} ends the attempt in any case
-   */
-  public static int replyMillis(FailoverConfig config, boolean limited, long elapsedNanos) {
-    if (limited) {
-      long leftNanos = config.callTimeout().toNanos() - elapsedNanos;
-      return (int) Math.max(1, 1 + (leftNanos - 1) / 1_000_000);
-    }
-    long elapsed = TimeUnit.NANOSECONDS.toMillis(elapsedNanos);
-    int socketTimeout = config.clientConfig().getSocketTimeoutMillis();
-    if (elapsed < START_MILLIS || socketTimeout == 0) {
-      return 0;
-    }
-    long left = Math.max(config.callTimeout().toMillis(), socketTimeout) - elapsed;
-    return (int) Math.max(SHORTEST_ATTEMPT_MILLIS, left);
   }
 
   /** Returns when the call began, moved forward by the time that does not count. */

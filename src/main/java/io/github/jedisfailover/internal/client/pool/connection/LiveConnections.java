@@ -31,6 +31,7 @@ public final class LiveConnections {
   private final EndWatch watch;
   private final TimeoutWatch timeouts;
   private volatile boolean retired;
+  private volatile Runnable onStall = () -> {};
   private final AtomicInteger doubts = new AtomicInteger();
   private final AtomicInteger fullTimeouts = new AtomicInteger();
   private final AtomicInteger most = new AtomicInteger();
@@ -76,6 +77,17 @@ public final class LiveConnections {
 
   public void timedOut() {
     fullTimeouts.incrementAndGet();
+  }
+
+  /** Sets the action for a write that has begun to wait beyond the socket timeout. */
+  public void onStall(Runnable action) {
+    onStall = action;
+  }
+
+  void stallBegins() {
+    timedOut();
+    evidence.writeStalled();
+    onStall.run();
   }
 
   /** See {@link TimeoutWatch#checkMillis()}. */

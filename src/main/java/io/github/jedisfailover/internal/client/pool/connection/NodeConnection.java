@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.base.jedis.pipeline.OpenPipeline;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import java.net.SocketTimeoutException;
 import java.util.EnumSet;
 import java.util.List;
@@ -58,6 +59,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private long lentAt; // only touched by the borrower
   private final UnreadRequestDetector request;
   private final ServerIdentity server;
+  private final ConnectionTimeouts timeouts;
   private final ReplyParser.Pushes strayPushes = this::isStray;
   private final PiggybackCommands questions = new PiggybackCommands(this);
   private final OpenPipeline pipeline = new OpenPipeline();
@@ -73,7 +75,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   private Runnable onBlocking; // null unless it is borrowed from a node's pool
   private volatile boolean consumer;
   private boolean imported; // only touched by the borrower
-  private int usualTimeout = -1; // unless the present one is shorter
+
   private KnownScripts scripts; // null until somebody asks
   private final DirtyState ownLogin = new DirtyState(); // once, and not for each give-back
   private DirtyState leftovers = new DirtyState(); // only touched by the borrower
@@ -93,6 +95,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     this.socket = socket;
     this.request = new UnreadRequestDetector(socket::hasServerEnded);
     this.server = new ServerIdentity(this, request);
+    this.timeouts = new ConnectionTimeouts(this, socket);
     this.era = era;
     this.endsKnown = ends;
   }
@@ -261,21 +264,8 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     writingSince = nanos;
   }
 
-  /**
-   * Shortens the timeouts until the connection is returned.
-   *
-   * @param millis 0 keeps the usual timeouts
-   */
-  public void limit(int millis) {
-    if (millis <= 0) {
-      return;
-    }
-    socket.limitWrites(millis);
-    int usual = getSoTimeout();
-    if (usual == 0 || millis < usual) {
-      usualTimeout = usualTimeout < 0 ? usual : usualTimeout;
-      setSoTimeout(millis);
-    }
+  public ConnectionTimeouts timeouts() {
+    return timeouts;
   }
 
   /** Who is told of the commands that run here from now on. */
@@ -765,13 +755,9 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     borrower = null;
     writingSince = 0;
     endProtection();
-    socket.limitWrites(0);
+    timeouts.reset();
     if (transcript != null) {
       transcript.held(false);
-    }
-    if (usualTimeout >= 0 && !isBroken()) {
-      setSoTimeout(usualTimeout);
-      usualTimeout = -1;
     }
     return lent.compareAndSet(true, false);
   }
@@ -779,7 +765,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   /** Removes the marker and the extended timeout of a write that has ended. */
   public void endProtection() {
     questions.markNext(null);
-    socket.watched().extendReadsWhile(null);
+    timeouts.apply(TimeLimits.USUAL);
     if (questions.takeUnreadMarker() != null) {
       setBroken();
     }

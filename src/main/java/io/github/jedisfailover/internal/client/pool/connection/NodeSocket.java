@@ -3,8 +3,8 @@ package io.github.jedisfailover.internal.client.pool.connection;
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.client.pool.socket.RetainedInput;
-import io.github.jedisfailover.internal.client.pool.socket.Timeouts;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
+import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -106,7 +106,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   }
 
   /** See {@link WatchedSocket#limitSteps}. It may be called before the socket exists. */
-  public void limitSteps(long endNanos, int eachMillis) {
+  void limitSteps(long endNanos, int eachMillis) {
     stepsEnd = endNanos;
     stepMillis = eachMillis;
     WatchedSocket made = socket;
@@ -116,17 +116,16 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   }
 
   /** Works like {@link #limitSteps} for a handshake or a check, which may have a shorter limit. */
-  public void limitCheck(long endNanos, int eachMillis) {
+  void limitCheck(long endNanos, int eachMillis) {
     int check = live.checkMillis();
     // Connecting is a step too, and keeps its own timeout.
     int most =
         check == 0 || socket != null ? check : Math.max(check, config.getConnectionTimeoutMillis());
-    limitSteps(endNanos, Timeouts.shorter(eachMillis, most));
+    limitSteps(endNanos, LimitRule.shorter(eachMillis, most));
   }
 
-  /** Shortens a timeout to that of connection checks, if they have one of their own. */
-  public int forCheck(int millis) {
-    return Timeouts.shorter(millis, live.checkMillis());
+  LiveConnections live() {
+    return live;
   }
 
   /**
@@ -139,11 +138,6 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** Returns the socket below TLS. It must have connected. */
   public WatchedSocket watched() {
     return socket;
-  }
-
-  /** Returns whether reads have the configured timeout, and not that of a check or of WAIT. */
-  public boolean hasConfiguredTimeout() {
-    return socket.getSoTimeout() == config.getSocketTimeoutMillis();
   }
 
   /** Ends the handshake and its limits. */
@@ -235,14 +229,6 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** See {@link WatchedSocket#readUninterruptibly}. The socket must have connected. */
   public void readUninterruptibly(boolean enabled) {
     socket.readUninterruptibly(enabled);
-  }
-
-  /** See {@link WatchedSocket#limitWrites}. */
-  void limitWrites(int millis) {
-    WatchedSocket made = socket;
-    if (made != null) {
-      made.limitWrites(millis);
-    }
   }
 
   /** Past Jedis' buffer. */

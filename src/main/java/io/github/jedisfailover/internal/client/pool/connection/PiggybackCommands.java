@@ -122,9 +122,9 @@ public final class PiggybackCommands {
     int millis = firstByteMillis;
     if (millis > 0) {
       firstByteMillis = 0;
-      int usual = shortenTimeout(millis);
+      int usual = connection.timeouts().shortenReply(millis);
       in.peek((byte) 0); // Only its wait for input matters.
-      restoreTimeout(usual);
+      connection.timeouts().endReply(usual);
     }
   }
 
@@ -151,22 +151,7 @@ public final class PiggybackCommands {
    */
   public Object replyWithin(int millis) {
     connection.flush();
-    return read(shortenTimeout(millis));
-  }
-
-  /** Returns the previous timeout. */
-  private int shortenTimeout(int millis) {
-    int usual = connection.getSoTimeout();
-    if (millis > 0 && (usual == 0 || millis < usual)) {
-      connection.setSoTimeout(millis);
-    }
-    return usual;
-  }
-
-  private void restoreTimeout(int usual) {
-    if (!connection.isBroken() && connection.getSoTimeout() != usual) {
-      connection.setSoTimeout(usual);
-    }
+    return read(connection.timeouts().shortenReply(millis));
   }
 
   /**
@@ -176,9 +161,7 @@ public final class PiggybackCommands {
    */
   public Object blockingReplyWithin(int millis) {
     connection.flush();
-    int usual = connection.getSoTimeout();
-    connection.setSoTimeout(millis); // An infinite timeout does not show in getSoTimeout().
-    return read(usual);
+    return read(connection.timeouts().setReply(millis));
   }
 
   private Object read(int usualTimeout) {
@@ -187,7 +170,7 @@ public final class PiggybackCommands {
     } catch (JedisDataException e) {
       return e;
     } finally {
-      restoreTimeout(usualTimeout);
+      connection.timeouts().endReply(usualTimeout);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -62,8 +63,7 @@ public final class SharedCall {
   @Nullable Batch batch;
   @Nullable MarkerKey markerKey; // Null unless a marker must precede the call.
   volatile @Nullable Marker marker; // The first call that has it sends it as its preceding check.
-  private boolean outlasts;
-  private long outlastsUntil;
+  private long stallEnd; // 0 unless the call waits beyond the socket timeout.
   volatile boolean
       timedOut; // The socket timeout has expired, and the socket stays open for others.
   long queuedAt;
@@ -96,6 +96,13 @@ public final class SharedCall {
     this.start = start;
   }
 
+  /** Applies the limits of the attempt. */
+  public void limit(TimeLimits limits) {
+    limit(limits.sendBy(), limits.answerBy(), limits.patient());
+    stallEnd = limits.stallEnd();
+    timeoutMillis = limits.silenceMillis();
+  }
+
   /**
    * Sets the deadlines for sending the command and for its reply.
    *
@@ -104,28 +111,19 @@ public final class SharedCall {
   public void limit(long sentNanos, long answeredNanos, boolean patient) {
     sendBy = sentNanos;
     answerBy = answeredNanos;
-    mayBeSentLate = patient;
+    mayBeSentLate = patient && !expires;
     mayBeHeld = patient;
     mayRead = patient && !VirtualThreads.is(caller);
   }
 
-  /**
-   * Forbids sending the call after its deadline, even after a JVM pause. Must follow {@link
-   * #limit}.
-   */
+  /** Forbids sending the call after its deadline, even after a JVM pause. */
   public void withdrawIfLate() {
     mayBeSentLate = false;
     expires = true;
   }
 
-  /** Lets the call wait for its reply beyond the socket timeout. */
-  public void outlastTimeoutUntil(long deadline) {
-    outlasts = true;
-    outlastsUntil = deadline;
-  }
-
   boolean outlastsTimeoutAt(long now) {
-    return outlasts && now - outlastsUntil < 0;
+    return stallEnd != 0 && now - stallEnd < 0;
   }
 
   /** Lets a marker on this key precede the call's batch; null for none. */
@@ -196,14 +194,14 @@ public final class SharedCall {
   /**
    * Sets the checks before and after the command.
    *
-   * @param timeoutMillis the caller gives up if the server sends nothing for this long; 0 for no
-   *     limit
+   * @param timeoutMillis the caller gives up if the server sends nothing for this long, unless the
+   *     limits of the attempt allow more; 0 to leave those unchanged
    */
   public void between(
       @Nullable CommandArguments first, int timeoutMillis, @Nullable CommandArguments last) {
     before = first;
     after = last;
-    this.timeoutMillis = timeoutMillis;
+    this.timeoutMillis = Math.max(this.timeoutMillis, timeoutMillis);
   }
 
   /** Returns how much longer the server may stay silent; {@code Long.MAX_VALUE} for no limit. */

@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -31,21 +30,12 @@ public final class StallWatch {
   public StallWatch(LiveConnections live, Runnable checkIdleConnection) {
     this.live = live;
     this.checkIdleConnection = checkIdleConnection;
+    live.onStall(this::stallBegins);
   }
 
   /** Sets the action that reports a stall to the topology source. */
   public void onStall(Runnable report) {
     onStall = report;
-  }
-
-  /**
-   * Extends the reads of a pooled connection up to a deadline, until the connection is returned.
-   */
-  public void watch(NodeConnection connection, long deadline) {
-    connection
-        .socket()
-        .watched()
-        .extendReadsWhile(new Extension(connection, now -> now - deadline < 0));
   }
 
   /** Extends the reads of a shared connection for its writes, and releases its other calls. */
@@ -54,21 +44,21 @@ public final class StallWatch {
     if (!socket.isSelectable()) {
       return; // The reader could not leave without closing the socket.
     }
-    Extension extension = new Extension(connection, shared::awaitsWrite);
-    socket.extendReadsWhile(
-        now -> {
-          boolean extended = extension.test(now);
-          if (extended) {
-            shared.stalled(now);
-            socket.releaseReaderIf(shared::hasReaderTimedOut);
-          }
-          return extended;
-        });
+    connection
+        .timeouts()
+        .extendWhile(
+            now -> {
+              boolean extended = shared.awaitsWrite(now) && connection.timeouts().outlastsTimeout();
+              if (extended) {
+                shared.stalled(now);
+                socket.releaseReaderIf(shared::hasReaderTimedOut);
+              }
+              return extended;
+            });
   }
 
   private void stallBegins() {
-    live.timedOut();
-    live.evidence().writeStalled();
+
     if (checking.compareAndSet(false, true) && !live.tryStart("stall", this::check)) {
       checking.set(false);
     }
@@ -82,32 +72,6 @@ public final class StallWatch {
       log.debug("an idle connection to the stalled master gets no reply either", e);
     } finally {
       checking.set(false);
-    }
-  }
-
-  /** Only the thread that enforces timeouts tests it. */
-  private final class Extension implements LongPredicate {
-    private final NodeConnection connection;
-    private final LongPredicate awaited;
-    private boolean begun;
-
-    Extension(NodeConnection connection, LongPredicate awaited) {
-      this.connection = connection;
-      this.awaited = awaited;
-    }
-
-    @Override
-    public boolean test(long now) {
-      if (!connection.socket().hasConfiguredTimeout()
-          || live.isForgotten(connection)
-          || !awaited.test(now)) {
-        return false;
-      }
-      if (!begun) {
-        begun = true;
-        stallBegins();
-      }
-      return true;
     }
   }
 }

@@ -1,5 +1,6 @@
-package io.github.jedisfailover.internal.client.pool.connection;
+package io.github.jedisfailover.internal.client.pool.socket;
 
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +28,10 @@ public final class ConnectLimit {
     limit[STEP] = stepMillis;
   }
 
+  public static void set(TimeLimits limits) {
+    set(limits.sendBy(), limits.stepMillis());
+  }
+
   public static void clear() {
     set(0, 0);
   }
@@ -37,8 +42,7 @@ public final class ConnectLimit {
     return end == 0 ? otherwise : end;
   }
 
-  public static void applyTo(NodeSocket socket) {
-    long[] limit = LIMIT.get();
-    socket.limitCheck(limit[END], (int) limit[STEP]);
+  public static int stepMillis() {
+    return (int) LIMIT.get()[STEP];
   }
 }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.execution.call;
+package io.github.jedisfailover.internal.client.execution.route;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import java.time.Duration;
@@ -8,14 +8,15 @@ import org.jspecify.annotations.NullMarked;
 
 /** Supplies the client's current settings with the {@code callTimeout} of a view. Thread-safe. */
 @NullMarked
-final class LimitedSettings implements Supplier<FailoverConfig> {
+public final class LimitedSettings implements Supplier<FailoverConfig> {
   private final Supplier<FailoverConfig> client;
   private final Function<FailoverConfig, Duration> limit;
   private volatile Derived cached;
 
   private record Derived(FailoverConfig from, FailoverConfig limited) {}
 
-  LimitedSettings(Supplier<FailoverConfig> client, Function<FailoverConfig, Duration> limit) {
+  public LimitedSettings(
+      Supplier<FailoverConfig> client, Function<FailoverConfig, Duration> limit) {
     this.client = client;
     this.limit = limit;
     cached = derive(client.get()); // This rejects an invalid limit at once.
