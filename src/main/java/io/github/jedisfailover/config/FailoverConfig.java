@@ -253,8 +253,9 @@ public final class FailoverConfig {
   }
 
   /**
-   * Returns whether a sent write waits for its reply beyond the socket timeout, until {@link
-   * #callTimeout()} or a change of the master.
+   * Returns whether every sent write waits for its reply beyond the socket timeout, until {@link
+   * #callTimeout()} or a change of the master. With {@link #retryWrites()}, a write that a new
+   * master could receive again waits that long in any case.
    *
    * @return {@code true} if {@link #retryWrites()} is on, and the socket timeout is Jedis' default
    *     of 2 s and was not {@linkplain Builder#socketTimeout set explicitly}
@@ -543,9 +544,10 @@ public final class FailoverConfig {
     }
 
     /**
-     * Sets the socket timeout of the current {@link #clientConfig}, and makes it apply to the
-     * writes of {@link #retryWrites} even if it is 2 s. In a {@code JedisClientConfig}, that value
-     * cannot be distinguished from the default. A later {@code clientConfig} replaces the duration.
+     * Sets the socket timeout of the current {@link #clientConfig}. With {@link #retryWrites}, it
+     * also applies to {@code PUBLISH} and other writes that cannot be retried, even if it is 2 s.
+     * In a {@code JedisClientConfig}, that value cannot be distinguished from the default. A later
+     * {@code clientConfig} replaces the duration.
      *
      * @param timeout 1 ms to 1 h, in whole milliseconds
      * @return this builder
@@ -635,8 +637,8 @@ public final class FailoverConfig {
     /**
      * Sets whether a write without a reply is retried if the new master provably lacks it; default
      * {@code false}. The proof needs Redis 7.0 and a marker key, which {@code SCAN} and {@code
-     * DBSIZE} show. Unless a socket timeout is set, a sent write also waits for a stalled master
-     * until {@link #callTimeout}. The manual states the guarantee under <em>Retried writes</em>.
+     * DBSIZE} show. Such a write also waits for a stalled master until {@link #callTimeout}. The
+     * manual states the guarantee under <em>Retried writes</em>.
      *
      * @param enabled {@code true} is recommended
      * @return this builder

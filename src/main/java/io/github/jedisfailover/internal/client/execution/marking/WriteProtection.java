@@ -25,11 +25,15 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 @NullMarked
 public final class WriteProtection {
+  /** A call without a reply may be what crashes the servers, so a marker permits only one retry. */
+  private static final int MOST_UNANSWERED = 2;
+
   private final CallScope context;
   private final MarkerKeys keys;
   private WriteScope scope = WriteScope.HARMLESS;
   private boolean marks = true;
   private boolean repeatable;
+  private int unanswered;
 
   // These fields belong to the current attempt.
   private @Nullable MarkerKey key;
@@ -117,11 +121,10 @@ public final class WriteProtection {
   public void prepare(NodePool pool, SharedConnection shared, SharedCall write, long start) {
     reset();
     if (needsMarker()) {
-      write.markWith(
+      key =
           keyFor(
-              (NodeConnection) shared.connection(),
-              OwnCommands.shared(pool, shared, write),
-              start));
+              (NodeConnection) shared.connection(), OwnCommands.shared(pool, shared, write), start);
+      write.markWith(key);
       call = write;
     }
   }
@@ -142,7 +145,24 @@ public final class WriteProtection {
     if (!isActive()) {
       return StallWait.NONE;
     }
-    return repeatable ? StallWait.REPEATABLE : StallWait.REPLY;
+    if (repeatable) {
+      return StallWait.REPEATABLE;
+    }
+    boolean marked = key != null || marker != null && !marker.wasRefused();
+    return marked && unanswered + 1 < MOST_UNANSWERED ? StallWait.VERDICT : StallWait.REPLY;
+  }
+
+  /** Counts an unanswered attempt, and returns its marker if that can permit a retry. */
+  public @Nullable Marker takeMarker() {
+    Marker sent = marker();
+    reset();
+    unanswered++;
+    return sent == null || sent.wasRefused() || unanswered >= MOST_UNANSWERED ? null : sent;
+  }
+
+  /** Continues the count of a call that the application resends with its script's text. */
+  public void continues(WriteProtection earlier) {
+    unanswered = earlier.unanswered;
   }
 
   private Marker stamp(MarkerKey prepared) {

@@ -89,8 +89,14 @@ public record LimitRule(
     return limited ? callNanos : Math.max(callNanos, socketMillis * MILLI);
   }
 
+  /**
+   * A configured timeout ends the wait for a reply only if that releases the caller. Closing the
+   * socket of a write that waits anyway would only discard the reply, which is the sole proof at
+   * the same master.
+   */
   private long stallEnd(long start, StallWait wait) {
-    if (wait == StallWait.NONE || !defaultTimeout) {
+    boolean waitsAnyway = wait == StallWait.VERDICT && !limited;
+    if (wait == StallWait.NONE || !defaultTimeout && !waitsAnyway) {
       return 0;
     }
     long spare = wait == StallWait.REPEATABLE ? socketMillis * MILLI : 0;

@@ -10,5 +10,7 @@ public enum StallWait {
   /** The write may run twice, so it keeps the time for another attempt. */
   REPEATABLE,
   /** Only its reply can show that the write was applied. */
-  REPLY
+  REPLY,
+  /** The write has a marker, so without a reply it would wait for a master that lacks it. */
+  VERDICT
 }

@@ -91,6 +91,10 @@ class LimitRuleTest {
           configured       | NONE       |
           configured       | REPLY      |
           configured       | REPEATABLE |
+          default          | VERDICT    | 10000
+          within           | VERDICT    |  5000
+          configured       | VERDICT    | 10000
+          configuredWithin | VERDICT    |
           """)
   void aSentWriteKeepsItsSocket(String name, StallWait wait, Long until) {
     LimitRule rule = RULES.get(name);
