@@ -45,13 +45,6 @@ public record ReadTable(ReadCost cost, int timeouts) {
     }
   }
 
-  /** Whether a sent read may run again after its socket timeout. It continues at the first node. */
-  public enum Retry {
-    ALWAYS,
-    WITHIN_BUDGET,
-    NEVER
-  }
-
   public static ReadTable of(ReadCost cost) {
     return new ReadTable(cost, 0);
   }
@@ -89,11 +82,9 @@ public record ReadTable(ReadCost cost, int timeouts) {
     return (cost == ReadCost.EXPENSIVE || mayStillRun()) && quietNanos > QUIET_NANOS;
   }
 
-  public Retry retry() {
-    if (!mayStillRun()) {
-      return Retry.ALWAYS;
-    }
-    return timeouts == 1 ? Retry.WITHIN_BUDGET : Retry.NEVER;
+  /** A read that may still occupy its node runs only once more after a socket timeout. */
+  public boolean allowsRetry() {
+    return !mayStillRun() || timeouts == 1;
   }
 
   public boolean mayStillRun() {

@@ -41,9 +41,15 @@ class ReadTableTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"QUICK, 5, ALWAYS", "VARIABLE, 1, WITHIN_BUDGET", "EXPENSIVE, 2, NEVER"})
-  void onlyAQuickReadRunsMoreThanTwice(ReadCost cost, int timeouts, ReadTable.Retry retry) {
-    assertThat(new ReadTable(cost, timeouts).retry()).isEqualTo(retry);
+  @CsvSource({
+    "QUICK, 5, true",
+    "VARIABLE, 1, true",
+    "VARIABLE, 2, false",
+    "EXPENSIVE, 1, true",
+    "EXPENSIVE, 2, false"
+  })
+  void onlyAQuickReadRunsMoreThanTwice(ReadCost cost, int timeouts, boolean retry) {
+    assertThat(new ReadTable(cost, timeouts).allowsRetry()).isEqualTo(retry);
   }
 
   @ParameterizedTest

@@ -74,7 +74,7 @@ public final class CallWatch implements AutoCloseable {
     this.observer = observer == CallObserver.NONE ? null : observer;
     this.clock = clock;
     this.listener = listener;
-    this.reads = new ReadCounts(metrics, clock);
+    this.reads = new ReadCounts(metrics);
     this.parking = new Parking(clock, metrics::parked);
     this.gap = new WriteGap(clock, this::resumed);
     this.failures = new FailedCalls(client, clock);

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.stats;
 
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
-import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -20,16 +19,8 @@ public final class ReadCounts {
   private final LongAdder unproven = new LongAdder();
   private final LongAdder withoutReplica = new LongAdder();
 
-  private final RetryBudget retries;
-
-  ReadCounts(FailoverMetrics metrics, MonotonicClock clock) {
+  ReadCounts(FailoverMetrics metrics) {
     this.metrics = metrics;
-    this.retries = new RetryBudget(clock);
-  }
-
-  /** Returns whether a slow read that has timed out may be retried on another node. */
-  public boolean mayRunAgain() {
-    return retries.take(all.sum());
   }
 
   /**
