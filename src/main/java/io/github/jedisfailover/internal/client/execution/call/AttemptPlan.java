@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.client.routing.limits.Patience;
 import io.github.jedisfailover.internal.client.routing.limits.StallWait;
 import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
@@ -29,6 +30,7 @@ public final class AttemptPlan {
   private long masterSince;
   private boolean durable;
   private int candidates;
+  private int masterMillis; // The patience of the current attempt, if its master is preferred.
   private boolean hasChoice; // Whether another node could serve the current attempt.
 
   AttemptPlan(
@@ -76,11 +78,20 @@ public final class AttemptPlan {
    * @param lane null if the round is over
    * @param first whether it is the first node of the read policy
    */
-  void chose(@Nullable Lane lane, boolean first, int ofCandidates) {
-    candidates = ofCandidates;
+  void chose(@Nullable Lane lane, boolean first, RouteTable<Lane> round) {
+    candidates = round.candidates(intent);
     hasChoice = candidates > 1 || guard != null && guard.fallsBackToMaster();
-    if (guard != null && lane != null) {
+    masterMillis = 0;
+    if (guard != null && lane != null && read != null) {
       guard.begin(lane, first && mayOmitChecks);
+      if (first
+          && !lane.isReplica()
+          && candidates - round.avoided().size() > 1
+          && guard.mayMiss()
+          && read.table().cost() != ReadCost.BLOCKING) {
+        masterMillis = read.preferredMasterMillis(lane);
+        guard.leavesMasterAfter(masterMillis);
+      }
     }
     mayOmitChecks = false;
   }
@@ -94,8 +105,11 @@ public final class AttemptPlan {
     return context.limitRule().of(start(), context.clock().nanos(), patience, wait);
   }
 
-  /** Returns how long a replica gets if another node could serve the read. */
+  /** Returns how long a replica or a preferred master gets if another node could serve the read. */
   Patience patience(Lane lane) {
+    if (masterMillis > 0) {
+      return new Patience(masterMillis, false); // The guard limits only the start of the reply.
+    }
     return read != null && mayLeave(lane)
         ? new Patience(read.patienceMillis(lane, candidates), read.table().limitsReply())
         : Patience.NONE;
@@ -107,7 +121,7 @@ public final class AttemptPlan {
 
   /** A quick read that has its reply gives an upper bound of the round trip. */
   void measure(Lane lane, long attemptStart) {
-    if (read != null && mayLeave(lane) && read.table().limitsReply()) {
+    if (read != null && (mayLeave(lane) || masterMillis > 0) && read.table().limitsReply()) {
       lane.pool().evidence().measured(context.clock().nanos() - attemptStart);
     }
   }
@@ -117,7 +131,7 @@ public final class AttemptPlan {
   }
 
   boolean needsPing(Lane lane) {
-    return read != null && patience(lane).millis() > 0 && read.needsPing(lane);
+    return read != null && lane.isReplica() && patience(lane).millis() > 0 && read.needsPing(lane);
   }
 
   /** Returns whether the attempt must not use a shared connection. */
