@@ -127,7 +127,7 @@ final class BatchCall {
       error.addSuppressed(e);
       throw error;
     } finally {
-      rounds.end();
+
       if (trace != null) {
         trace.skipped(rounds.skippedAttempts());
       }
