@@ -57,7 +57,9 @@ record Setup(
           "--io-threads",
           System.getProperty("model.ioThreads", "1"));
 
-  /** Only with this timeout does {@code retryWrites} let a sent write outlast a stall. */
+  /**
+   * Only with this timeout does {@code retryWrites} let a call without a marker outlast a stall.
+   */
   private static final Duration DEFAULT_SOCKET_TIMEOUT = Duration.ofSeconds(2);
 
   /** The faults that a scenario may contain. */

@@ -32,8 +32,10 @@ class EndOfWaitIT {
   enum Case {
     PLAIN,
     FAILING_FAST,
+    NAMED_FAILING_FAST,
     SHORT_CALL_TIMEOUT,
     CALL_TIMEOUT,
+    NAMED_CALL_TIMEOUT,
     WITHIN,
     NAMED_WITHIN,
     UNLIMITED,
@@ -60,14 +62,22 @@ class EndOfWaitIT {
         case PLAIN -> Map.of();
         case SHORT_CALL_TIMEOUT -> retryingWith("callTimeout", "1500ms");
         case CALL_TIMEOUT -> retryingWith("callTimeout", LIMIT.toSeconds() + "s");
-        case NAMED, NAMED_WITHIN -> retryingWith("socketTimeout", "2s");
+        case NAMED_CALL_TIMEOUT ->
+            Map.of(
+                "retryWrites",
+                "true",
+                "socketTimeout",
+                "2s",
+                "callTimeout",
+                LIMIT.toSeconds() + "s");
+        case NAMED, NAMED_WITHIN, NAMED_FAILING_FAST -> retryingWith("socketTimeout", "2s");
         default -> RETRYING;
       };
     }
 
     RoutedJedis view(RoutedJedis redis) {
       return switch (this) {
-        case FAILING_FAST -> redis.failingFast();
+        case FAILING_FAST, NAMED_FAILING_FAST -> redis.failingFast();
         case WITHIN, NAMED_WITHIN -> redis.within(LIMIT);
         default -> redis;
       };
@@ -91,13 +101,13 @@ class EndOfWaitIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PLAIN", "FAILING_FAST", "SHORT_CALL_TIMEOUT"})
+  @EnumSource(names = {"PLAIN", "FAILING_FAST", "NAMED_FAILING_FAST", "SHORT_CALL_TIMEOUT"})
   void theSocketTimeoutEndsTheWait(Case kind) {
     writes.get(kind).assertFailedAfter(SOCKET_TIMEOUT);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"CALL_TIMEOUT", "WITHIN", "NAMED_WITHIN"})
+  @EnumSource(names = {"CALL_TIMEOUT", "NAMED_CALL_TIMEOUT", "WITHIN", "NAMED_WITHIN"})
   void theDeadlineEndsTheWait(Case kind) {
     writes.get(kind).assertFailedAfter(LIMIT);
   }

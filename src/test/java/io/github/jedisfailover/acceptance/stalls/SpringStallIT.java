@@ -23,7 +23,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Spring's templates outlast a stall, unless Boot names a timeout. The cache fallback does not. */
+/**
+ * Spring's templates outlast a stall. Boot's timeout ends only a {@code PUBLISH}. The cache
+ * fallback never waits.
+ */
 @NeedsRedis7("PEXPIRETIME")
 class SpringStallIT {
   private final RedisServers servers = RedisServers.open();
@@ -47,7 +50,7 @@ class SpringStallIT {
   }
 
   @Test
-  void onlyTheTemplateWithoutATimeoutWaitsForItsReply() {
+  void aTemplateWaitsForTheReplyToItsWrite() {
     ApplicationContextRunner application =
         new ApplicationContextRunner()
             .withConfiguration(
@@ -77,24 +80,34 @@ class SpringStallIT {
     increment(defaults, "warm-up");
     prices.of("apple");
     increment(named, "warm-up");
+    Prices namedPrices = named.getBean(Prices.class);
+    namedPrices.of("plum");
     master.command("CLIENT", "PAUSE", "600000", "WRITE");
 
     Future<Long> waiting = callers.submit(() -> increment(defaults, "waiting"));
-    Future<Long> timedOut = callers.submit(() -> increment(named, "named"));
+    Future<Long> outlasting = callers.submit(() -> increment(named, "named"));
+    callers.stayBlocked(waiting, outlasting);
+    Future<Long> timedOut = callers.submit(() -> template(named).convertAndSend("news", "text"));
+    Future<String> namedPrice = callers.submit(() -> namedPrices.of("fig"));
     Future<String> price = callers.submit(() -> prices.of("pear"));
 
     assertThat(Waits.resultOf(price)).isEqualTo("price of pear");
+    assertThat(Waits.resultOf(namedPrice)).isEqualTo("price of fig");
     assertThatThrownBy(() -> Waits.resultOf(timedOut))
         .hasStackTraceContaining("OutcomeUnknownException");
-    callers.stayBlocked(waiting);
+    callers.stayBlocked(waiting, outlasting);
     master.command("CLIENT", "UNPAUSE");
     assertThat(Waits.resultOf(waiting)).isOne();
     assertThat(master.command("GET", "waiting")).isEqualTo("1");
+    assertThat(Waits.resultOf(outlasting)).isOne();
+    assertThat(master.command("GET", "named")).isEqualTo("1");
   }
 
   private static Long increment(ApplicationContext context, String key) {
-    return new StringRedisTemplate(context.getBean(RedisConnectionFactory.class))
-        .opsForValue()
-        .increment(key);
+    return template(context).opsForValue().increment(key);
+  }
+
+  private static StringRedisTemplate template(ApplicationContext context) {
+    return new StringRedisTemplate(context.getBean(RedisConnectionFactory.class));
   }
 }

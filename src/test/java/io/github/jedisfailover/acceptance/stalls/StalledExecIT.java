@@ -54,15 +54,21 @@ class StalledExecIT {
   void execWaitsForItsReplyAFailoverOrTheCallTimeout() {
     stage.reachMasterThrough(proxy.address());
     List<Caller> staying = stage.callers("staying", RETRYING, WritePath::isTransaction);
+    List<Caller> configured =
+        stage.callers("configured", retryingWith("socketTimeout", "1s"), WritePath::isTransaction);
     List<Caller> moving = stage.callers("moving", RETRYING, WritePath::isTransaction);
     List<Caller> limited =
         stage.callers("limited", retryingWith("callTimeout", "3s"), WritePath::isTransaction);
     stage.warmUp();
     holding = true;
     Writes answered = Writes.start(staying);
+    Writes outlasting = Writes.start(configured);
     Writes retried = Writes.start(moving);
     Writes expired = Writes.start(limited);
-    await().until(() -> held.get() == staying.size() + moving.size() + limited.size());
+    await()
+        .until(
+            () ->
+                held.get() == staying.size() + configured.size() + moving.size() + limited.size());
     stage.master.freeze();
     release.complete(null);
 
@@ -75,5 +81,6 @@ class StalledExecIT {
     stage.master.thaw();
     stage.successor.replicaOf(stage.master); // Replicated writes need an acknowledgement.
     answered.assertCounted(1, stage.master);
+    outlasting.assertCounted(1, stage.master);
   }
 }

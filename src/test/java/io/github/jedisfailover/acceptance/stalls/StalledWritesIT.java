@@ -75,16 +75,16 @@ class StalledWritesIT {
     stage.master.freeze();
 
     Writes waiting = Writes.start(retrying, redis -> redis, threads);
-    Writes timedOut =
+    Writes configured =
         Writes.start(
             Stream.concat(named.stream(), shorter.stream()).toList(), redis -> redis, threads);
     Writes.start(plain).assertUnknown();
     waiting.assertWaitingFor(Duration.ofSeconds(1));
-    timedOut.assertWaiting();
+    configured.assertWaiting();
     stage.master.thaw();
 
     waiting.assertCounted(1, stage.master);
-    timedOut.assertUnknown();
+    configured.assertCounted(1, stage.master);
     Writes.start(retrying, redis -> redis, threads).assertCounted(2, stage.master);
   }
 

@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +20,10 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfigurat
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
-/** With {@code retry-writes}, an explicit socket timeout applies even if it equals the default. */
+/**
+ * With {@code retry-writes}, an explicit socket timeout ends a {@code PUBLISH} even if it equals
+ * the default. A write with a marker outlasts it.
+ */
 @NeedsRedis7("PEXPIRETIME")
 class ExplicitTimeoutIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -33,7 +37,7 @@ class ExplicitTimeoutIT {
   }
 
   @Test
-  void onlyTheDefaultTimeoutLetsAWriteOutlastAStall() {
+  void onlyTheDefaultTimeoutLetsAPublishOutlastAStall() {
     ApplicationContextRunner plain =
         new ApplicationContextRunner()
             .withConfiguration(
@@ -60,25 +64,36 @@ class ExplicitTimeoutIT {
     List.of(unset, boot, changed).forEach(client -> client.set("first", "write"));
     node.command("CLIENT", "PAUSE", "60000", "WRITE");
 
-    Future<Long> waiting = increment(unset);
-    await().until(() -> "1".equals(node.info("clients").get("blocked_clients")));
-    List<Future<Long>> limited = List.of(increment(boot), increment(changed));
+    Future<Long> waiting = publish(unset);
+    List<Future<Long>> writes =
+        List.of(
+            start(() -> unset.incr("unset")),
+            start(() -> boot.incr("boot")),
+            start(() -> changed.incr("changed")));
+    await().until(() -> "4".equals(node.info("clients").get("blocked_clients")));
+    List<Future<Long>> limited = List.of(publish(boot), publish(changed));
     assertThat(limited)
         .allSatisfy(
-            write ->
-                assertThat(write)
+            message ->
+                assertThat(message)
                     .failsWithin(LIMIT)
                     .withThrowableThat()
                     .withCauseInstanceOf(OutcomeUnknownException.class));
     node.command("CLIENT", "UNPAUSE");
 
-    assertThat(waiting).succeedsWithin(LIMIT).isEqualTo(1L);
+    assertThat(waiting).succeedsWithin(LIMIT).isEqualTo(0L);
+    assertThat(writes).allSatisfy(write -> assertThat(write).succeedsWithin(LIMIT).isEqualTo(1L));
+    assertThat(node.command("MGET", "unset", "boot", "changed")).isEqualTo(List.of("1", "1", "1"));
   }
 
-  private static Future<Long> increment(RedisFailoverClient client) {
-    FutureTask<Long> write = new FutureTask<>(() -> client.incr("count"));
-    new Thread(write).start();
-    return write;
+  private static Future<Long> publish(RedisFailoverClient client) {
+    return start(() -> client.publish("news", "text"));
+  }
+
+  private static Future<Long> start(Callable<Long> call) {
+    FutureTask<Long> task = new FutureTask<>(call);
+    new Thread(task).start();
+    return task;
   }
 
   private static RedisFailoverClient client(ApplicationContext context) {
