@@ -69,9 +69,7 @@ class OrdinaryLoadIT {
     assertThat(offer(second).state()).isEqualTo(expected);
   }
 
-  /**
-   * At a start, all threads call at once. Too many timeouts would exceed the budget for retries.
-   */
+  /** At a start, all threads call at once. Each read that times out would run twice. */
   @Test
   void aNewConnectionAwaitsItsFirstReply() {
     offer("collection");
