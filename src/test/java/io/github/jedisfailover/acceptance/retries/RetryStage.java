@@ -116,6 +116,10 @@ final class RetryStage implements AutoCloseable {
     return counts.reasons();
   }
 
+  int parkedCalls() {
+    return counts.parkedCalls();
+  }
+
   void configure(String setting, String value) {
     master().command("CONFIG", "SET", setting, value);
   }

@@ -68,6 +68,21 @@ class RetryVerdictsIT {
     stage.assertUnknown(call, 1);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"POOLED", "MULTIPLEXED", "PIPELINE", "MULTI", "TRANSACT"})
+  void aWriteThatThrowsAfterItsVerdictIsNoLongerParked(RetryPath path) throws Exception {
+    stage.openWarm(path);
+    Future<Long> call = stage.writeUnanswered();
+    stage.awaitReplicated();
+    stage.crash(call);
+    await("a parked call").until(() -> stage.parkedCalls() == 1);
+
+    stage.replaceMaster();
+
+    stage.assertUnknown(call, 1);
+    assertThat(stage.parkedCalls()).as("parked calls").isZero();
+  }
+
   enum KeyDamage {
     FLUSHED,
     EVICTED,
