@@ -81,6 +81,8 @@ final class Bystander implements AutoCloseable {
               "%s served the reads, with the master %s, after %s".formatted(serving, master, call));
     }
     run.require("a connection stays in use after " + call, () -> connectionsInUse() == 0);
+    Leftovers.check(reader, run.violations());
+    Leftovers.check(writer, run.violations());
     useMaster(); // The client discards a distrusted connection only at its next use.
     lost.removeAll(connections());
     if (lost.size() > 1) {

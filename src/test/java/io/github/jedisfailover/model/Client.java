@@ -63,7 +63,8 @@ record Client(
 
   private static Client of(UnifiedJedis jedis, Supplier<String> dump, Cache cache) {
     LongSupplier hits = () -> cache == null ? 0 : cache.getStats().getHitCount();
-    return new Client(() -> new UnifiedSession(jedis), dump, hits, () -> 0, jedis::close);
+    LongSupplier borrowed = () -> Leftovers.borrowedIn(dump.get());
+    return new Client(() -> new UnifiedSession(jedis), dump, hits, borrowed, jedis::close);
   }
 
   Session session() {

@@ -114,6 +114,7 @@ final class LocalApplication implements Application {
     workers.forEach(worker -> worker.audit(data));
     model.audit(data);
     cacheAudit.run(client, master, violations);
+    Leftovers.check(client, violations);
     if (model.guarantees().equalsJedis()) {
       Reference.compare(scenario.setup(), workers, data, violations);
     }

@@ -64,6 +64,7 @@ record MasterStallTrial(
             return subscriber.ended;
           });
       run.join();
+      Leftovers.check(client, run.violations());
       List<String> pushed = other.lrange(TokenWriter.TARGET, 0, -1);
       writers.forEach(writer -> writer.audit(pushed, subscriber.received, run.violations()));
     } finally {

@@ -65,6 +65,7 @@ final class ScenarioRun {
       TrialRun run = new TrialRun(scenario.setup(), deployment);
       try (run) {
         trial.run(run);
+        run.clients().forEach(client -> Leftovers.check(client::dump, run.violations()));
       } finally {
         trialMillis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
         run.violations().drain().forEach(this::add);

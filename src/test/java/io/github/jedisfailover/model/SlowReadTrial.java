@@ -93,6 +93,7 @@ record SlowReadTrial(
         Waiting.hold(gapMillis);
       }
       run.join();
+      Leftovers.check(failover::dump, run.violations());
       if (query == SlowQuery.ZRANGE && counts.shared() == sharedBefore) {
         // On an overloaded machine, the shared connections may still be opening.
         run.suspicions().add(Violation.Kind.STATE_NOT_REACHED, "no slow read was multiplexed");

@@ -25,6 +25,8 @@ record Violation(Kind kind, String detail) {
     /** An interrupt closed other connections than that of its call. */
     CONNECTIONS_DISCARDED,
     CONNECTION_LEAKED,
+    /** The client counts a call as parked although all calls have ended. */
+    CALL_STAYS_PARKED,
     /** An interrupt changed which nodes serve the reads of another thread. */
     READS_MOVED,
     DIFFERS_FROM_JEDIS,
