@@ -139,6 +139,9 @@ public final class AttemptPlan {
     return guard != null && guard.needsProbe(lane)
         || needsRoleCheck(lane)
         || durable && context.shortensReplies() // A shared batch has only the socket timeout.
+        || read != null
+            && masterMillis > 0
+            && read.hasGivenUp(lane) // The shared one may be blocked.
         || read != null && (read.hasLostConnection() || read.table().mayStillRun());
   }
 

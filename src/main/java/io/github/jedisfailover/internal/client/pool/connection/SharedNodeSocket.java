@@ -42,6 +42,16 @@ public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
   }
 
   @Override
+  public boolean releasesReaders() {
+    return connection.socket().watched().isSelectable();
+  }
+
+  @Override
+  public void wakeReaderAfter(int millis) {
+    connection.socket().watched().wakeReaderAfter(millis);
+  }
+
+  @Override
   public boolean leftUnread(RuntimeException failure) {
     return connection.leftUnread(failure);
   }

@@ -72,6 +72,7 @@ final class Multiplexer implements Transport {
   private volatile boolean nudgeDue;
   private volatile @Nullable SharedCall beforeNudge; // The last call that a nudge has followed.
   private @Nullable SharedCall readerCall; // Only the reader uses it.
+  private volatile long silentSince; // 0 unless a reader has given up, and no reply has followed.
   private volatile int lastBurstSize; // How many replies arrived together last.
   private volatile int readerMillis; // The reader's timeout; 0 if the socket's own applies.
 
@@ -263,11 +264,19 @@ final class Multiplexer implements Transport {
 
   @Override
   public boolean needs(SharedCall call) {
-    return call.mayRead
+    return mayRead(call)
         && !call.timedOut
         && call.state() == State.SENT
         && !reading.get()
         && queue.oldestSent() != null;
+  }
+
+  /**
+   * Readers that give up early must not follow each other, or the socket timeout would never
+   * expire.
+   */
+  private boolean mayRead(SharedCall call) {
+    return call.mayRead && (call.timeoutMillis == 0 || silentSince == 0);
   }
 
   @Override
@@ -328,7 +337,19 @@ final class Multiplexer implements Transport {
 
   @Override
   public boolean hasReaderTimedOut() {
-    return readerCall != null && readerCall.timedOut;
+    SharedCall call = readerCall;
+    if (call == null || call.timedOut) {
+      return call != null;
+    }
+    long now = clock.nanos();
+    long silent = silentNanos(now);
+    if (socket.releasesReaders()
+        && call.patienceNanos(now, silent) <= 0
+        && reader.isBetweenReplies()) {
+      silentSince = now - silent | 1;
+      call.timedOut = true;
+    }
+    return call.timedOut;
   }
 
   /** Returns whether only the reader's own call has timed out, and another thread can continue. */
@@ -341,6 +362,10 @@ final class Multiplexer implements Transport {
 
   /** Lets the socket enforce the reader's timeout, because nothing else ends a blocked read. */
   private void limitReads(int timeoutMillis) {
+    if (socket.releasesReaders()) {
+      socket.wakeReaderAfter(timeoutMillis);
+      return;
+    }
     int millis = socketMillis == 0 || timeoutMillis < socketMillis ? timeoutMillis : 0;
     if (millis != readerMillis && queue.failure() == null) {
       socket.connection().setSoTimeout(millis == 0 ? socketMillis : millis);
@@ -387,6 +412,9 @@ final class Multiplexer implements Transport {
         call != null;
         call = replies.hasMore() && call != last ? queue.oldestSent() : null) {
       reader.read(call);
+      if (silentSince != 0) {
+        silentSince = 0;
+      }
       saturation.replied(replies.heardAt() - call.sentAt);
       call.resuming = call.mayRead && saturation.isPresent() && !yields.pay(replies.heardAt());
       queue.answered();
@@ -408,7 +436,7 @@ final class Multiplexer implements Transport {
       LockSupport.unpark(connectionThread); // The connection's thread reads the remaining replies.
     } else if (!reading.get() && queue.oldestSent() != null) {
       SharedCall last = queue.lastSent();
-      if (last != null && last.mayRead && last.state() == State.SENT) {
+      if (last != null && mayRead(last) && last.state() == State.SENT) {
         last.wake();
       } else {
         LockSupport.unpark(connectionThread);
@@ -474,7 +502,8 @@ final class Multiplexer implements Transport {
 
   @Override
   public long silentNanos(long now) {
-    return replies.silentNanos(now);
+    long since = silentSince;
+    return since == 0 || replies.heardAt() - since > 0 ? replies.silentNanos(now) : now - since;
   }
 
   @Override

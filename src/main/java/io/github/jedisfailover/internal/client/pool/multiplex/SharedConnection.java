@@ -123,8 +123,8 @@ public final class SharedConnection {
     boolean interrupted = InterruptFlag.putAside();
     try {
       call.queuedAt = clock.nanos();
-      // A reader can only time out by closing the socket, which would leave writes in doubt.
-      call.mayRead &= call.timeoutMillis == 0 || !queue.carriesWrites();
+      // A reader that times out by closing the socket would leave writes in doubt.
+      call.mayRead &= call.timeoutMillis == 0 || !queue.carriesWrites() || socket.releasesReaders();
       queue.offer(call);
       transport.offered(call);
       transport.help(call);

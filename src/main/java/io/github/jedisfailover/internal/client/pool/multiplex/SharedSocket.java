@@ -34,6 +34,14 @@ public interface SharedSocket {
     return false;
   }
 
+  /** Returns whether a reader can stop waiting without closing the socket. */
+  default boolean releasesReaders() {
+    return false;
+  }
+
+  /** Lets the current reader test whether it has timed out after this much silence; 0 for never. */
+  default void wakeReaderAfter(int millis) {}
+
   /** Whether this failure proves that the server never read the last bytes that were sent. */
   boolean leftUnread(RuntimeException failure);
 

@@ -35,6 +35,7 @@ final class ChannelStreams implements Closeable {
   private final SocketChannel channel = SocketChannel.open();
   private final Selector selector;
   private volatile BooleanSupplier readerLeaves = () -> false;
+  private int waitMillis; // 0 unless the reader tests its condition at this interval.
   private boolean filledBuffer; // The last read may have left bytes behind.
 
   ChannelStreams() throws IOException {
@@ -70,10 +71,22 @@ final class ChannelStreams implements Closeable {
     }
   }
 
-  /** Lets the waiting reader test a condition, and throw a timeout if it holds. */
+  /**
+   * Sets a condition that the reader tests when it wakes without input. It then throws a timeout.
+   */
   void releaseReaderIf(BooleanSupplier condition) {
     readerLeaves = condition;
+  }
+
+  void wakeReader() {
     selector.wakeup();
+  }
+
+  /**
+   * Lets the reader, which alone may call this, wake after this time without input; 0 for never.
+   */
+  void wakeReaderAfter(int millis) {
+    waitMillis = millis;
   }
 
   private int receive(ByteBuffer into) throws IOException {
@@ -82,7 +95,7 @@ final class ChannelStreams implements Closeable {
       int count = filledBuffer ? channel.read(into) : 0;
       while (count == 0 && into.hasRemaining()) {
         interrupted |= InterruptFlag.putAside();
-        selector.select(IGNORE);
+        selector.select(IGNORE, waitMillis);
         count = channel.read(into);
         if (count == 0 && readerLeaves.getAsBoolean()) {
           throw new SocketTimeoutException("Read timed out");

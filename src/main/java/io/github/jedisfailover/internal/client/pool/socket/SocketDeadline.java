@@ -31,6 +31,12 @@ final class SocketDeadline {
     due.set(dueNanos | 1);
   }
 
+  /** Returns whether the current operation has reached its deadline, even if that was extended. */
+  boolean hasPassed(long now) {
+    long end = due.get();
+    return end == EXPIRED || end != NONE && now - end >= 0;
+  }
+
   /** Ends the current operation, and returns whether it had expired. */
   boolean end() {
     return due.get() != NONE && due.getAndSet(NONE) == EXPIRED;

@@ -97,6 +97,15 @@ public final class WatchedSocket extends Socket {
     Objects.requireNonNull(streams).releaseReaderIf(condition);
   }
 
+  public void wakeReader() {
+    Objects.requireNonNull(streams).wakeReader();
+  }
+
+  /** See {@link ChannelStreams#wakeReaderAfter}. The socket must be selectable. */
+  public void wakeReaderAfter(int waitMillis) {
+    Objects.requireNonNull(streams).wakeReaderAfter(waitMillis);
+  }
+
   /**
    * Keeps the socket open after a read has timed out, for as long as a condition holds.
    *
@@ -348,7 +357,8 @@ public final class WatchedSocket extends Socket {
       try {
         count = receive(into, offset, length);
       } catch (IOException e) {
-        overdue = e instanceof SocketTimeoutException;
+        overdue |=
+            e instanceof SocketTimeoutException && due.hasPassed(MonotonicClock.SYSTEM.nanos());
         throw readTimedOut() ? new SocketTimeoutException("Read timed out") : e;
       } finally {
         reading = false;

@@ -44,6 +44,7 @@ public final class StallWatch {
     if (!socket.isSelectable()) {
       return; // The reader could not leave without closing the socket.
     }
+    socket.releaseReaderIf(shared::hasReaderTimedOut);
     connection
         .timeouts()
         .extendWhile(
@@ -51,7 +52,7 @@ public final class StallWatch {
               boolean extended = shared.awaitsWrite(now) && connection.timeouts().outlastsTimeout();
               if (extended) {
                 shared.stalled(now);
-                socket.releaseReaderIf(shared::hasReaderTimedOut);
+                socket.wakeReader();
               }
               return extended;
             });
