@@ -2,17 +2,25 @@ package io.github.jedisfailover.internal.client.routing;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 
 /** Reads names and options out of a command; for slow paths, since every call makes a string. */
 public final class CommandNames {
+  private static final List<String> BY_ORDINAL =
+      Stream.of(Command.values()).map(CommandNames::upper).toList();
+
   private CommandNames() {}
 
   /** The command's name in upper case; never a key or a value, so it may be shown to people. */
   public static String name(CommandArguments command) {
-    return upper(command.getCommand());
+    return command.getCommand() instanceof Command known
+        ? BY_ORDINAL.get(known.ordinal())
+        : upper(command.getCommand());
   }
 
   static String upper(Rawable argument) {

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client.routing;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,6 +29,8 @@ import org.jspecify.annotations.NullMarked;
 public record ReadTable(ReadCost cost, int timeouts) {
   private static final int BRIEF_MILLIS = 200;
   private static final int MAX_DOUBLINGS = 10;
+  private static final List<ReadTable> FIRST =
+      Stream.of(ReadCost.values()).map(cost -> new ReadTable(cost, 0)).toList();
 
   /** A node that has sent nothing for this long may hang. */
   public static final long QUIET_NANOS = 100_000_000;
@@ -48,7 +52,7 @@ public record ReadTable(ReadCost cost, int timeouts) {
   }
 
   public static ReadTable of(ReadCost cost) {
-    return new ReadTable(cost, 0);
+    return FIRST.get(cost.ordinal());
   }
 
   public ReadTable afterTimeout() {

@@ -98,11 +98,17 @@ public final class AttemptPlan {
 
   /** Returns the limits for a command that is sent now. */
   TimeLimits limits(Lane lane, StallWait wait) {
-    return limits(patience(lane), wait);
+    return limits(patience(lane), wait, context.clock().nanos());
   }
 
-  TimeLimits limits(Patience patience, StallWait wait) {
-    return context.limitRule().of(start(), context.clock().nanos(), patience, wait);
+  /** Returns the limits for connecting. The guard determines the patience with the master. */
+  TimeLimits limitsToConnect(Lane lane, int masterPatience) {
+    Patience patience = lane.isReplica() ? patience(lane) : new Patience(masterPatience, false);
+    return limits(patience, StallWait.NONE, context.clock().nanos());
+  }
+
+  TimeLimits limits(Patience patience, StallWait wait, long now) {
+    return context.limitRule().of(start(), now, patience, wait);
   }
 
   /** Returns how long a replica or a preferred master gets if another node could serve the read. */
