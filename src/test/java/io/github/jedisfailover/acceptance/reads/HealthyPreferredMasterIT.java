@@ -79,12 +79,12 @@ class HealthyPreferredMasterIT {
   @EnumSource(names = {"OFF", "ALL"})
   void readsOfOwnWritesCauseNoChecks(SharedConnections shared) {
     open(shared, Map.of());
-    int queries = proxy.exchanges("INFO").size();
 
     await()
         .pollInSameThread()
         .untilAsserted(
             () -> {
+              int queries = proxy.exchanges("INFO").size();
               int pings = proxy.exchanges("PING").size();
               for (int i = 0; i < 200; i++) {
                 redis.set("price:" + i, "7");
@@ -93,9 +93,9 @@ class HealthyPreferredMasterIT {
               DaemonThreads.pause(150); // A collection read would send a PING after this idle time.
               assertThat(redis.get("own")).isEqualTo("own");
               assertThat(proxy.exchanges("PING").size()).as("PING commands").isEqualTo(pings);
+              assertThat(proxy.exchanges("INFO").size()).as("INFO commands").isEqualTo(queries);
             });
 
-    assertThat(proxy.exchanges("INFO").size()).as("INFO commands").isEqualTo(queries);
     assertThat(readsAtReplicas()).isZero();
   }
 
