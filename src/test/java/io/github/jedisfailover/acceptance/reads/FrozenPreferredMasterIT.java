@@ -15,6 +15,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -35,11 +37,8 @@ import redis.clients.jedis.Response;
 class FrozenPreferredMasterIT {
   private static final String VALUE = "7";
 
-  /** After 100 ms without a reply, the client sends a {@code PING} ahead of a collection read. */
-  private static final int QUIET_MILLIS = 200;
-
   private final Map<Case, RedisFailoverClient> clients = new LinkedHashMap<>();
-  private final Map<Case, Future<String>> reads = new HashMap<>();
+  private final Map<Case, CompletableFuture<String>> reads = new HashMap<>();
   private FaultStage stage;
 
   /** The cases share one wait, so that their failures do not take a minute each. */
@@ -115,9 +114,8 @@ class FrozenPreferredMasterIT {
     DaemonThreads.pause(1100); // A pool validates connections that became idle in its first second.
     clients.forEach((read, redis) -> read.kind().read(redis, read.key()));
     stage.master.freeze();
-    startReads(false);
-    DaemonThreads.pause(QUIET_MILLIS);
-    startReads(true);
+    cases().forEach(read -> reads.put(read, new CompletableFuture<>()));
+    cases().forEach(this::start);
     deadline = System.nanoTime() + Waits.DEFAULT.toNanos();
   }
 
@@ -158,14 +156,19 @@ class FrozenPreferredMasterIT {
     }
   }
 
-  private void startReads(boolean ofHashes) {
-    cases()
-        .filter(read -> read.kind().readsHash() == ofHashes)
-        .forEach(
-            read ->
-                reads.put(
-                    read,
-                    stage.callers.submit(() -> read.kind().read(clients.get(read), read.key()))));
+  private void start(Case read) {
+    CompletableFuture<String> result = reads.get(read);
+    CompletableFuture.supplyAsync(
+            () -> read.kind().read(clients.get(read), read.key()),
+            task -> stage.callers.submit(Executors.callable(task)))
+        .whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
   }
 
   @AfterAll
@@ -177,13 +180,24 @@ class FrozenPreferredMasterIT {
   @ParameterizedTest
   @MethodSource("preferringMaster")
   void aReplicaServesTheRead(Case read) throws Exception {
+    if (read.kind().readsHash()) {
+      // A collection read may itself be the cause of the silence, so only a later one avoids the
+      // master.
+      await()
+          .pollInSameThread()
+          .until(
+              () -> {
+                start(read);
+                return reads.get(read).isDone();
+              });
+    }
     long left = deadline - System.nanoTime();
     assertThat(reads.get(read).get(left, TimeUnit.NANOSECONDS)).isEqualTo(VALUE);
   }
 
   @Test
   void readsFromTheMasterKeepWaiting() {
-    List<Future<String>> waiting =
+    List<CompletableFuture<String>> waiting =
         Stream.of(Kind.values())
             .map(kind -> reads.get(new Case(kind, Variant.MASTER_ONLY)))
             .toList();

@@ -63,6 +63,7 @@ class HealthyPreferredMasterIT {
   void oneDelayedConnectionSendsNoReadToAReplica(SharedConnections shared, String key)
       throws Exception {
     open(shared, Map.of());
+    long before = stage.master.calls("get");
     Breakpoint delayed = proxy.breakAt(key);
 
     Future<String> read = startRead(key);
@@ -71,6 +72,7 @@ class HealthyPreferredMasterIT {
     delayed.deliverReply();
 
     assertThat(Waits.resultOf(read)).isEqualTo(key);
+    assertThat(stage.master.calls("get") - before).as("GET commands at the master").isOne();
     assertThat(readsAtReplicas()).isZero();
   }
 
@@ -90,7 +92,8 @@ class HealthyPreferredMasterIT {
                 redis.set("price:" + i, "7");
                 assertThat(redis.get("price:" + i)).isEqualTo("7");
               }
-              DaemonThreads.pause(150); // A collection read would send a PING after this idle time.
+              DaemonThreads.pause(150); // An idle master needs no check either.
+              assertThat(redis.hgetAll("absent")).isEmpty();
               assertThat(redis.get("own")).isEqualTo("own");
               assertThat(proxy.exchanges("PING").size()).as("PING commands").isEqualTo(pings);
               assertThat(proxy.exchanges("INFO").size()).as("INFO commands").isEqualTo(queries);

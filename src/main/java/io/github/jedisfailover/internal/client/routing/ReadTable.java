@@ -29,11 +29,9 @@ import org.jspecify.annotations.NullMarked;
 public record ReadTable(ReadCost cost, int timeouts) {
   private static final int BRIEF_MILLIS = 200;
   private static final int MAX_DOUBLINGS = 10;
+  private static final long QUIET_NANOS = 100_000_000;
   private static final List<ReadTable> FIRST =
       Stream.of(ReadCost.values()).map(cost -> new ReadTable(cost, 0)).toList();
-
-  /** A node that has sent nothing for this long may hang. */
-  public static final long QUIET_NANOS = 100_000_000;
 
   /**
    * What the client knows about a replica that a read has passed over.
@@ -70,22 +68,6 @@ public record ReadTable(ReadCost cost, int timeouts) {
     int millis =
         (BRIEF_MILLIS + roundTripMillis)
             << Math.min(misses + (othersMissed ? 2 : 0), MAX_DOUBLINGS);
-    return belowSocketTimeout(millis, socketTimeoutMillis);
-  }
-
-  /**
-   * Returns how long a master that the policy puts first may be silent, or 0 for the socket
-   * timeout.
-   *
-   * @param usualMillis the limit for a first attempt; 0 for none
-   * @param misses how often the read has left the master, which then still answered its probe
-   */
-  public static int preferredMasterMillis(int usualMillis, int misses, int socketTimeoutMillis) {
-    return belowSocketTimeout(
-        usualMillis << Math.min(2 * misses, MAX_DOUBLINGS), socketTimeoutMillis);
-  }
-
-  private static int belowSocketTimeout(int millis, int socketTimeoutMillis) {
     return socketTimeoutMillis == 0 || millis < socketTimeoutMillis ? millis : 0;
   }
 

@@ -10,21 +10,6 @@ import redis.clients.jedis.Protocol;
 
 class ReadTableTest {
   @ParameterizedTest
-  @CsvSource({
-    "100, 0, 2000, 100",
-    "100, 1, 2000, 400",
-    "100, 2, 2000, 1600",
-    "100, 3, 2000, 0",
-    "100, 99, 0, 102400",
-    "100, 0, 100, 0",
-    "0, 1, 2000, 0"
-  })
-  void aPreferredMasterThatAnswersItsProbeGetsMoreTime(
-      int usual, int misses, int socket, int millis) {
-    assertThat(ReadTable.preferredMasterMillis(usual, misses, socket)).isEqualTo(millis);
-  }
-
-  @ParameterizedTest
   @CsvSource(
       textBlock =
           """

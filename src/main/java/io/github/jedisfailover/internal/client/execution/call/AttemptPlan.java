@@ -30,7 +30,7 @@ public final class AttemptPlan {
   private long masterSince;
   private boolean durable;
   private int candidates;
-  private int masterMillis; // The patience of the current attempt, if its master is preferred.
+  private boolean preferredMaster; // Whether the policy puts it before a replica that could serve.
   private boolean hasChoice; // Whether another node could serve the current attempt.
 
   AttemptPlan(
@@ -81,19 +81,28 @@ public final class AttemptPlan {
   void chose(@Nullable Lane lane, boolean first, RouteTable<Lane> round) {
     candidates = round.candidates(intent);
     hasChoice = candidates > 1 || guard != null && guard.fallsBackToMaster();
-    masterMillis = 0;
-    if (guard != null && lane != null && read != null) {
+    preferredMaster = first && lane != null && !lane.isReplica() && mayLeaveMaster(round);
+    if (guard != null && lane != null) {
       guard.begin(lane, first && mayOmitChecks);
-      if (first
-          && !lane.isReplica()
-          && candidates - round.avoided().size() > 1
-          && guard.mayMiss()
-          && read.table().cost() != ReadCost.BLOCKING) {
-        masterMillis = read.preferredMasterMillis(lane);
-        guard.leavesMasterAfter(masterMillis);
+      if (preferredMaster) {
+        lane.pool().evidence().expectReply(context.clock().nanos());
       }
     }
     mayOmitChecks = false;
+  }
+
+  /** A session or a lag bound may exclude every replica, and a blocking read expects silence. */
+  private boolean mayLeaveMaster(RouteTable<Lane> round) {
+    return guard != null
+        && guard.mayMiss()
+        && read != null
+        && read.table().cost() != ReadCost.BLOCKING
+        && candidates - round.avoided().size() > 1;
+  }
+
+  /** Returns whether the attempt leaves its master for a replica once that has failed its probe. */
+  boolean isAtPreferredMaster() {
+    return preferredMaster;
   }
 
   /** Returns the limits for a command that is sent now. */
@@ -101,9 +110,18 @@ public final class AttemptPlan {
     return limits(patience(lane), wait, context.clock().nanos());
   }
 
-  /** Returns the limits for connecting. The guard determines the patience with the master. */
+  /**
+   * Returns the limits for connecting. Any read can leave its node at this stage.
+   *
+   * @param masterPatience the limit of a read that its consistency has sent to the master;
+   *     otherwise 0
+   */
   TimeLimits limitsToConnect(Lane lane, int masterPatience) {
-    Patience patience = lane.isReplica() ? patience(lane) : new Patience(masterPatience, false);
+    Patience patience = new Patience(masterPatience, false, false);
+    if (masterPatience == 0) {
+      Patience own = patience(lane);
+      patience = new Patience(own.millis(), own.awaitsProbe(), own.awaitsProbe());
+    }
     return limits(patience, StallWait.NONE, context.clock().nanos());
   }
 
@@ -111,13 +129,11 @@ public final class AttemptPlan {
     return context.limitRule().of(start(), now, patience, wait);
   }
 
-  /** Returns how long a replica or a preferred master gets if another node could serve the read. */
+  /** Returns how long the node gets if another one could serve the read. */
   Patience patience(Lane lane) {
-    if (masterMillis > 0) {
-      return new Patience(masterMillis, false); // The guard limits only the start of the reply.
-    }
-    return read != null && mayLeave(lane)
-        ? new Patience(read.patienceMillis(lane, candidates), read.table().limitsReply())
+    return read != null && (preferredMaster || mayLeave(lane))
+        ? new Patience(
+            read.patienceMillis(lane, candidates), read.table().limitsReply(), preferredMaster)
         : Patience.NONE;
   }
 
@@ -127,7 +143,7 @@ public final class AttemptPlan {
 
   /** A quick read that has its reply gives an upper bound of the round trip. */
   void measure(Lane lane, long attemptStart) {
-    if (read != null && (mayLeave(lane) || masterMillis > 0) && read.table().limitsReply()) {
+    if (read != null && mayLeave(lane) && read.table().limitsReply()) {
       lane.pool().evidence().measured(context.clock().nanos() - attemptStart);
     }
   }
@@ -145,9 +161,6 @@ public final class AttemptPlan {
     return guard != null && guard.needsProbe(lane)
         || needsRoleCheck(lane)
         || durable && context.shortensReplies() // A shared batch has only the socket timeout.
-        || read != null
-            && masterMillis > 0
-            && read.hasGivenUp(lane) // The shared one may be blocked.
         || read != null && (read.hasLostConnection() || read.table().mayStillRun());
   }
 

@@ -35,6 +35,7 @@ public final class ConnectionTimeouts {
   /** Applies an attempt's limits. A shorter timeout remains until the connection is returned. */
   public void apply(TimeLimits limits) {
     WatchedSocket watched = socket.watched();
+    socket.leaveAfter(limits.leaveMillis());
     int millis = limits.replyMillis();
     if (millis > 0) {
       watched.limitWrites(millis);
@@ -70,6 +71,7 @@ public final class ConnectionTimeouts {
    */
   public void beginCheck() {
     socket.limitCheck(ConnectLimit.endOr(0), ConnectLimit.stepMillis());
+    socket.leaveAfter(ConnectLimit.leaveMillis());
   }
 
   /** Works like {@link #beginCheck} for a check that belongs to no call. */
@@ -79,6 +81,7 @@ public final class ConnectionTimeouts {
 
   public void endCheck() {
     socket.limitSteps(0, 0);
+    socket.leaveAfter(0);
   }
 
   /** Shortens a timeout to that of connection checks, if they have one of their own. */

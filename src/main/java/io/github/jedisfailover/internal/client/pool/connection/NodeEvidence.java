@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -52,6 +53,12 @@ public final class NodeEvidence {
   private volatile long writeStalledAt;
   private final Map<ServerError, Long> writeErrorAt = new ConcurrentHashMap<>();
   private volatile LongConsumer onExpected = now -> {};
+
+  private final LongPredicate failedProbe =
+      now -> {
+        expectReply(now);
+        return isUnresponsive() && !isBusy();
+      };
 
   public NodeEvidence(MonotonicClock clock) {
     this.clock = clock;
@@ -120,6 +127,14 @@ public final class NodeEvidence {
 
   public boolean isUnresponsive() {
     return unansweredSince - heardAt.get() > 0 || service.get() == Service.REFUSED;
+  }
+
+  /**
+   * Returns the test whether a waiting read should leave the node. It also has a silent node
+   * probed.
+   */
+  public LongPredicate hasFailedProbe() {
+    return failedProbe;
   }
 
   /** Records how long a request took. */

@@ -4,7 +4,9 @@ import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.client.pool.socket.RetainedInput;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
+import io.github.jedisfailover.internal.client.routing.limits.EarlyTimeout;
 import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
+import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,6 +43,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private boolean atKnownAddress;
   private long stepsEnd;
   private int stepMillis;
+  private EarlyTimeout early;
   private volatile int timeoutsKnown;
   private volatile boolean used;
   private volatile boolean ready;
@@ -115,6 +118,15 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     }
   }
 
+  /** Sets {@link TimeLimits#leaveMillis}. It may be called before the socket exists. */
+  void leaveAfter(int millis) {
+    early = millis == 0 ? null : new EarlyTimeout(millis, evidence().hasFailedProbe());
+    WatchedSocket made = socket;
+    if (made != null) {
+      made.timeOutEarly(early);
+    }
+  }
+
   /** Works like {@link #limitSteps} for a handshake or a check, which may have a shorter limit. */
   void limitCheck(long endNanos, int eachMillis) {
     int check = live.checkMillis();
@@ -143,6 +155,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** Ends the handshake and its limits. */
   public void becomeReady() {
     limitSteps(0, 0);
+    leaveAfter(0);
     timeoutsKnown = live.timeouts();
     ready = !probes;
   }
@@ -273,6 +286,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
             ? live.newSelectableSocket(this::received, node)
             : live.newSocket(this::received);
     made.limitSteps(stepsEnd, stepMillis);
+    made.timeOutEarly(early);
     if (probes) {
       made.useSystemTimeouts();
     }

@@ -276,7 +276,7 @@ final class Multiplexer implements Transport {
    * expire.
    */
   private boolean mayRead(SharedCall call) {
-    return call.mayRead && (call.timeoutMillis == 0 || silentSince == 0);
+    return call.mayRead && (call.patienceMillis() == 0 || silentSince == 0);
   }
 
   @Override
@@ -298,7 +298,7 @@ final class Multiplexer implements Transport {
     }
     try {
       readerCall = mine;
-      limitReads(mine == null ? 0 : mine.timeoutMillis);
+      limitReads(mine == null ? 0 : mine.patienceMillis());
       boolean more = mine == null || mine.isOpen();
       while (more) {
         more =

@@ -3,12 +3,15 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
+import io.github.jedisfailover.internal.client.routing.limits.EarlyTimeout;
+import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
 import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -52,6 +55,7 @@ public final class SharedCall {
   long sendBy;
   long answerBy;
   int timeoutMillis;
+  @Nullable EarlyTimeout early;
   boolean mayRead;
   boolean costly;
   boolean prepares; // Whether it is a call of the library, which waits for no replicas.
@@ -96,11 +100,16 @@ public final class SharedCall {
     this.start = start;
   }
 
-  /** Applies the limits of the attempt. */
-  public void limit(TimeLimits limits) {
+  /**
+   * Applies the limits of the attempt.
+   *
+   * @param nodeFailed see {@link EarlyTimeout}
+   */
+  public void limit(TimeLimits limits, LongPredicate nodeFailed) {
     limit(limits.sendBy(), limits.answerBy(), limits.patient());
     stallEnd = limits.stallEnd();
     timeoutMillis = limits.silenceMillis();
+    early = limits.leaveMillis() == 0 ? null : new EarlyTimeout(limits.leaveMillis(), nodeFailed);
   }
 
   /**
@@ -194,21 +203,28 @@ public final class SharedCall {
   /**
    * Sets the checks before and after the command.
    *
-   * @param timeoutMillis the caller gives up if the server sends nothing for this long, unless the
-   *     limits of the attempt allow more; 0 to leave those unchanged
+   * @param timeoutMillis the caller gives up if the server sends nothing for this long; 0 for no
+   *     further limit
    */
   public void between(
       @Nullable CommandArguments first, int timeoutMillis, @Nullable CommandArguments last) {
     before = first;
     after = last;
-    this.timeoutMillis = Math.max(this.timeoutMillis, timeoutMillis);
+    this.timeoutMillis = LimitRule.shorter(this.timeoutMillis, timeoutMillis);
   }
 
   /** Returns how much longer the server may stay silent; {@code Long.MAX_VALUE} for no limit. */
   long patienceNanos(long now, long silentNanos) {
-    return timeoutMillis == 0
-        ? Long.MAX_VALUE
-        : timeoutMillis * 1_000_000L - Math.min(now - queuedAt, silentNanos);
+    long silent = Math.min(now - queuedAt, silentNanos);
+    long left = timeoutMillis == 0 ? Long.MAX_VALUE : timeoutMillis * 1_000_000L - silent;
+    return early == null ? left : Math.min(left, early.leftNanos(now, silent));
+  }
+
+  /**
+   * Returns after how much silence the caller may give up; 0 if only the socket timeout applies.
+   */
+  int patienceMillis() {
+    return early == null ? timeoutMillis : LimitRule.shorter(timeoutMillis, early.millis());
   }
 
   /** Sets a condition that the caller checks now and then. If it fails, the call is not sent. */

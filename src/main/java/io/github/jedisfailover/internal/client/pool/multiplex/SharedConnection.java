@@ -124,7 +124,9 @@ public final class SharedConnection {
     try {
       call.queuedAt = clock.nanos();
       // A reader that times out by closing the socket would leave writes in doubt.
-      call.mayRead &= call.timeoutMillis == 0 || !queue.carriesWrites() || socket.releasesReaders();
+      call.mayRead &=
+          socket.releasesReaders()
+              || call.early == null && (call.timeoutMillis == 0 || !queue.carriesWrites());
       queue.offer(call);
       transport.offered(call);
       transport.help(call);

@@ -12,7 +12,8 @@ import org.jspecify.annotations.NullMarked;
 public final class ConnectLimit {
   private static final int END = 0;
   private static final int STEP = 1;
-  private static final ThreadLocal<long[]> LIMIT = ThreadLocal.withInitial(() -> new long[2]);
+  private static final int LEAVE = 2;
+  private static final ThreadLocal<long[]> LIMIT = ThreadLocal.withInitial(() -> new long[3]);
 
   private ConnectLimit() {}
 
@@ -26,10 +27,12 @@ public final class ConnectLimit {
     long[] limit = LIMIT.get();
     limit[END] = endNanos;
     limit[STEP] = stepMillis;
+    limit[LEAVE] = 0;
   }
 
   public static void set(TimeLimits limits) {
     set(limits.sendBy(), limits.stepMillis());
+    LIMIT.get()[LEAVE] = limits.leaveMillis();
   }
 
   public static void clear() {
@@ -40,6 +43,11 @@ public final class ConnectLimit {
   public static long endOr(long otherwise) {
     long end = LIMIT.get()[END];
     return end == 0 ? otherwise : end;
+  }
+
+  /** See {@link TimeLimits#leaveMillis}. */
+  public static int leaveMillis() {
+    return (int) LIMIT.get()[LEAVE];
   }
 
   public static int stepMillis() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SocketDeadline {
   /** How long a reader gets to take a reply that has arrived. */
-  private static final long PICK_UP_NANOS = 10_000_000;
+  static final long PICK_UP_NANOS = 10_000_000;
 
   private static final long NONE = 0;
   private static final long EXPIRED = 2;
@@ -29,6 +29,16 @@ final class SocketDeadline {
 
   void begin(long dueNanos) {
     due.set(dueNanos | 1);
+  }
+
+  /** Lets the current operation expire early. Returns false if none is in progress. */
+  boolean expire() {
+    long end = due.get();
+    return end != NONE && end != EXPIRED && due.compareAndSet(end, EXPIRED);
+  }
+
+  boolean isPending() {
+    return due.get() != NONE;
   }
 
   /** Returns whether the current operation has reached its deadline, even if that was extended. */

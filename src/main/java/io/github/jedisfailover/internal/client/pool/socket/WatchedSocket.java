@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.socket;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.routing.limits.EarlyTimeout;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,6 +35,8 @@ public final class WatchedSocket extends Socket {
   /** A step that begins after its deadline, as after a JVM pause, still gets this long. */
   private static final long SHORTEST_STEP_NANOS = 50_000_000;
 
+  private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;
+
   /** The deadline of the current connect or read. */
   private final SocketDeadline due = new SocketDeadline();
 
@@ -55,6 +58,8 @@ public final class WatchedSocket extends Socket {
   private volatile boolean uninterruptible;
   private final @Nullable ChannelStreams streams; // Null for an ordinary socket.
   private volatile @Nullable LongPredicate extension;
+  private volatile @Nullable EarlyTimeout early;
+  private volatile long waitingSince; // It is only valid with an early timeout.
   private volatile boolean
       overdue; // A reader has left after the timeout, and no input has followed.
 
@@ -114,6 +119,13 @@ public final class WatchedSocket extends Socket {
   public void extendReadsWhile(@Nullable LongPredicate condition) {
     if (extension != condition) {
       extension = condition;
+    }
+  }
+
+  /** Applies an early timeout to the following connects and reads; null for none. */
+  public void timeOutEarly(@Nullable EarlyTimeout timeout) {
+    if (early != timeout) {
+      early = timeout;
     }
   }
 
@@ -266,13 +278,17 @@ public final class WatchedSocket extends Socket {
             ? stepMillis
             : configured;
     long limit = stepsEnd;
-    if (timeout > 0 || limit != 0) {
+    EarlyTimeout sooner = step == due ? early : null;
+    if (timeout > 0 || limit != 0 || sooner != null) {
       long now = MonotonicClock.SYSTEM.nanos();
-      long nanos = timeout > 0 ? TimeUnit.MILLISECONDS.toNanos(timeout) : Long.MAX_VALUE;
+      long nanos = timeout > 0 ? TimeUnit.MILLISECONDS.toNanos(timeout) : FOR_EVER_NANOS;
       long end =
           now + (limit == 0 ? nanos : Math.min(nanos, Math.max(SHORTEST_STEP_NANOS, limit - now)));
+      if (sooner != null) {
+        waitingSince = now;
+      }
       step.begin(end);
-      watch.expect(end);
+      watch.expect(sooner == null ? end : now + Math.min(end - now, sooner.leftNanos(now, 0)));
     }
   }
 
@@ -295,6 +311,15 @@ public final class WatchedSocket extends Socket {
         Math.min(
             due.check(now, lateNanos, () -> hasInput() || isExtended(now)),
             writeDue.check(now, lateNanos, () -> false));
+    EarlyTimeout sooner = early;
+    if (left > 0 && sooner != null && due.isPending()) {
+      long earlyLeft = sooner.leftNanos(now, now - waitingSince);
+      if (earlyLeft > 0) {
+        left = Math.min(left, earlyLeft);
+      } else {
+        left = !hasInput() && due.expire() ? 0 : Math.min(left, SocketDeadline.PICK_UP_NANOS);
+      }
+    }
     if (left > 0) {
       return left;
     }

@@ -47,20 +47,23 @@ public record LimitRule(
 
   /** Returns the limits of a transaction, whose connection keeps its configured timeouts. */
   public TimeLimits ofTransaction(long start, StallWait wait) {
-    return new TimeLimits(0, 0, 0, stallEnd(start, wait), 0, 0, false);
+    return new TimeLimits(0, 0, 0, 0, stallEnd(start, wait), 0, 0, false);
   }
 
   private TimeLimits of(long start, long now, Patience patience, StallWait wait, long batchNanos) {
     long deadline = start + callNanos;
     int left = leftMillis(now - start);
     int each = shorter(left, failFastMillis);
-    int silence = shorter(patience.limitsReply() ? patience.millis() : 0, failFastMillis);
+    int forReply = patience.limitsReply() ? patience.millis() : 0;
+    boolean probed = patience.awaitsProbe();
+    int silence = shorter(probed ? 0 : forReply, failFastMillis);
     long socketNanos = socketMillis == 0 ? FOR_EVER_NANOS : socketMillis * MILLI;
     boolean hurried = limited || left > 0 && left * MILLI < socketNanos && batchNanos == 0;
     return new TimeLimits(
         deadline - batchNanos,
-        shorter(patience.millis(), each),
+        shorter(probed ? 0 : patience.millis(), each),
         shorter(silence, each),
+        probed ? forReply : 0,
         stallEnd(start, wait),
         silence,
         hurried ? Math.max(deadline, now + left * MILLI) : deadline + socketNanos,

@@ -7,8 +7,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param millis the limit for connecting and for checks; 0 for none
  * @param limitsReply whether it also applies to the read's own reply
+ * @param awaitsProbe whether it ends the wait only if the node has also failed its probe
  */
 @NullMarked
-public record Patience(int millis, boolean limitsReply) {
-  public static final Patience NONE = new Patience(0, false);
+public record Patience(int millis, boolean limitsReply, boolean awaitsProbe) {
+  public static final Patience NONE = new Patience(0, false, false);
 }

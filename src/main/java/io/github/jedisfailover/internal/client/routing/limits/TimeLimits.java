@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * @param sendBy when the attempt must have a working connection, and have sent its command
  * @param stepMillis the longest wait for each step of connecting, and for each check
  * @param replyMillis the longest wait for a read or write of a pooled connection
+ * @param leaveMillis after how much silence a wait ends early, if the node has failed its probe
  * @param stallEnd until when a sent write keeps its socket open after the socket timeout
  * @param silenceMillis for how long the server of a shared connection may send nothing
  * @param answerBy when the caller of a shared connection stops waiting for its reply
@@ -19,6 +20,7 @@ public record TimeLimits(
     long sendBy,
     int stepMillis,
     int replyMillis,
+    int leaveMillis,
     long stallEnd,
     int silenceMillis,
     long answerBy,
@@ -28,6 +30,6 @@ public record TimeLimits(
 
   /** Limits each wait of a pooled connection, for a query that has no deadline. */
   public static TimeLimits each(int millis) {
-    return new TimeLimits(0, millis, millis, 0, 0, 0, false);
+    return new TimeLimits(0, millis, millis, 0, 0, 0, 0, false);
   }
 }

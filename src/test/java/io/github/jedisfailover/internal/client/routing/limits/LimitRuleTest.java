@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.routing.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,13 +66,14 @@ class LimitRuleTest {
                 .of(
                     START,
                     START + now * MILLI,
-                    new Patience(patience, limitsReply),
+                    new Patience(patience, limitsReply, false),
                     StallWait.NONE))
         .isEqualTo(
             new TimeLimits(
                 START + sendBy * MILLI,
                 step,
                 reply,
+                0,
                 0,
                 silence,
                 START + answerBy * MILLI,
@@ -122,6 +124,18 @@ class LimitRuleTest {
 
     assertThat(rule.of(START, START + elapsedNanos, Patience.NONE, StallWait.NONE).replyMillis())
         .isEqualTo(millis);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"default, true, 200, 0", "default, false, 0, 0", "failFast, true, 200, 2000"})
+  void patienceThatAwaitsAProbeShortensNoTimeout(
+      String rule, boolean limitsReply, int leave, int others) {
+    TimeLimits limits =
+        RULES.get(rule).of(START, START, new Patience(200, limitsReply, true), StallWait.NONE);
+
+    assertThat(limits.leaveMillis()).isEqualTo(leave);
+    assertThat(List.of(limits.stepMillis(), limits.replyMillis(), limits.silenceMillis()))
+        .containsOnly(others);
   }
 
   @Test
