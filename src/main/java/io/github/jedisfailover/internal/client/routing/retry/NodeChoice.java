@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record NodeChoice(Action action, int index) {
+  private static final NodeChoice FIRST = new NodeChoice(Action.TRY, 0);
   private static final NodeChoice WAIT = new NodeChoice(Action.WAIT_FOR_REPLICA, -1);
   private static final NodeChoice NONE = new NodeChoice(Action.NONE_LEFT, -1);
 
@@ -101,7 +102,7 @@ public record NodeChoice(Action action, int index) {
       }
       Candidate candidate = candidates.inspect(i);
       if (candidate.state() == State.HEALTHY) {
-        return new NodeChoice(Action.TRY, i);
+        return i == 0 ? FIRST : new NodeChoice(Action.TRY, i);
       }
       awaitsReplica |= candidate.awaited();
       suspended = suspended < 0 && candidate.state() == State.SUSPENDED ? i : suspended;
