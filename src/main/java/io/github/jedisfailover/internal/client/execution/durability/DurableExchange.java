@@ -28,7 +28,6 @@ public final class DurableExchange {
   private boolean writeQueued; // A write is waiting for its EXEC.
   private boolean waitDue;
   private boolean waitSent;
-  private boolean waitsApart; // Whether WAIT must follow the reply. See SeparateMarkerRule.
 
   DurableExchange(DurableWrite write, NodeConnection connection) {
     this.write = write;
@@ -38,12 +37,14 @@ public final class DurableExchange {
   /** Adds a command to the output buffer. The writes of a transaction count with its EXEC. */
   public void send(CommandArguments command) {
     boolean isWrite = write.register(command); // First, because a failed send may be partial.
-    connection.sendCommand(command);
+    if (outstanding == 0
+        && connection.server().stallsAfterPause()
+        && !SeparateMarkerRule.fitsWithChecks(SharedCommands.bytes(command))) {
+      connection.send(command); // Otherwise Jedis' buffer could overflow within the checks.
+    } else {
+      connection.sendCommand(command);
+    }
     outstanding++;
-    waitsApart =
-        outstanding == 1
-            && connection.server().stallsAfterPause()
-            && !SeparateMarkerRule.fitsWithChecks(SharedCommands.bytes(command));
     flushed = false;
     if (connection.leftovers().isQueueing()) {
       writeQueued |= isWrite;
@@ -55,11 +56,12 @@ public final class DurableExchange {
 
   /** Flushes the buffer if necessary and returns the next reply, or throws it if it is an error. */
   public @Nullable Object receive() {
-    if (!waitsApart) {
-      sendChecksIfDue();
+    if (waitDue) {
+      waitDue = false;
+      write.sendChecks(connection);
+      waitSent = true;
     }
     Object reply = read();
-    sendChecksIfDue();
     outstanding--;
     if (waitSent) {
       write.replied(reply);
@@ -72,14 +74,6 @@ public final class DurableExchange {
       throw error;
     }
     return reply;
-  }
-
-  private void sendChecksIfDue() {
-    if (waitDue) {
-      waitDue = false;
-      write.sendChecks(connection);
-      waitSent = true;
-    }
   }
 
   private @Nullable Object read() {

@@ -91,7 +91,12 @@ final class CallQueue {
 
   /** Returns the next call, which counts as sent from now on, or null if none may be sent now. */
   @Nullable SharedCall take() {
-    for (SharedCall call = next(); call != null; call = next()) {
+    return take(Integer.MAX_VALUE);
+  }
+
+  /** Works like {@link #take()}, but leaves a call queued that has more than this many bytes. */
+  @Nullable SharedCall take(int room) {
+    for (SharedCall call = next(room); call != null; call = next(room)) {
       // After a JVM pause, this thread may resume before the caller can withdraw its call.
       if (call.expires && call.isOverdue(clock.nanos())) {
         call.end(State.QUEUED, State.WITHDRAWN);
@@ -138,21 +143,22 @@ final class CallQueue {
     }
   }
 
-  private @Nullable SharedCall next() {
+  private @Nullable SharedCall next(int room) {
     long now = inFlight.get();
     if (sealed || now % ONE_CALL >= WINDOW_BYTES || holdsReads()) {
       return null;
     }
     if (!admitsWrite(now)) {
-      return poll(reads);
+      return poll(reads, room);
     }
     writesFirst = !writesFirst;
-    SharedCall call = poll(writesFirst ? writes : reads);
-    return call != null ? call : poll(writesFirst ? reads : writes);
+    SharedCall call = poll(writesFirst ? writes : reads, room);
+    return call != null ? call : poll(writesFirst ? reads : writes, room);
   }
 
-  private @Nullable SharedCall poll(Queue<SharedCall> queue) {
-    return admitsFirst(queue) ? queue.poll() : null;
+  private @Nullable SharedCall poll(Queue<SharedCall> queue, int room) {
+    SharedCall first = queue.peek();
+    return first != null && first.bytes <= room && admitsFirst(queue) ? queue.poll() : null;
   }
 
   private boolean admitsFirst(Queue<SharedCall> queue) {

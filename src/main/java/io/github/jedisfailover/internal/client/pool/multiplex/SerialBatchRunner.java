@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.routing.retry.SeparateMarkerRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,12 @@ final class SerialBatchRunner implements Transport {
       }
       queue.beginBatch();
       List<SharedCall> calls = new ArrayList<>();
+      int room = socket.stallsAfterPause() ? SeparateMarkerRule.BATCH_BYTES : Integer.MAX_VALUE;
       SharedCall call = queue.take();
       while (call != null && !call.prepares) {
         calls.add(call);
-        call = queue.take();
+        room -= call.bytes;
+        call = queue.take(room);
       }
       if (!calls.isEmpty()) {
         run(calls);

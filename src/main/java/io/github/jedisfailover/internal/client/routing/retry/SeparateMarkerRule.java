@@ -5,8 +5,8 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Decides whether a write must wait for the reply to its marker, and the commands of a replicated
- * write for the reply to that write.
+ * Decides whether a write must wait for the reply to its marker, and how many replicated writes fit
+ * into one batch.
  *
  * <p>Valkey 9 parses commands ahead. If it has received only a part of the command behind a paused
  * one, it does not resume that command after the pause (valkey-io/valkey#4531). A marker would put
@@ -19,6 +19,12 @@ public final class SeparateMarkerRule {
 
   /** An upper bound for the commands that follow a replicated write, up to {@code WAIT}. */
   private static final int CHECK_BYTES = 512;
+
+  /** An upper bound for a marker with the longest prefix. */
+  private static final int MARKER_BYTES = 200;
+
+  /** The limit for the writes of a replicated batch, which must arrive in one packet. */
+  public static final int BATCH_BYTES = PACKET_BYTES - CHECK_BYTES - MARKER_BYTES;
 
   private SeparateMarkerRule() {}
 
