@@ -31,14 +31,14 @@ final class SocketDeadline {
     due.set(dueNanos | 1);
   }
 
-  /** Lets the current operation expire early. Returns false if none is in progress. */
-  boolean expire() {
-    long end = due.get();
-    return end != NONE && end != EXPIRED && due.compareAndSet(end, EXPIRED);
+  /** Lets an operation expire early. Returns false if it has ended. */
+  boolean expire(long operation) {
+    return operation != EXPIRED && due.compareAndSet(operation, EXPIRED);
   }
 
-  boolean isPending() {
-    return due.get() != NONE;
+  /** Identifies the current operation; 0 if there is none. */
+  long current() {
+    return due.get();
   }
 
   /** Returns whether the current operation has reached its deadline, even if that was extended. */

@@ -311,13 +311,15 @@ public final class WatchedSocket extends Socket {
         Math.min(
             due.check(now, lateNanos, () -> hasInput() || isExtended(now)),
             writeDue.check(now, lateNanos, () -> false));
+    long operation = due.current(); // It comes first, so that a later operation cannot expire.
     EarlyTimeout sooner = early;
-    if (left > 0 && sooner != null && due.isPending()) {
+    if (left > 0 && sooner != null && operation != 0) {
       long earlyLeft = sooner.leftNanos(now, now - waitingSince);
       if (earlyLeft > 0) {
         left = Math.min(left, earlyLeft);
       } else {
-        left = !hasInput() && due.expire() ? 0 : Math.min(left, SocketDeadline.PICK_UP_NANOS);
+        left =
+            !hasInput() && due.expire(operation) ? 0 : Math.min(left, SocketDeadline.PICK_UP_NANOS);
       }
     }
     if (left > 0) {
