@@ -55,7 +55,7 @@ final class BatchAttempt {
       Lender lender,
       WriteProtection protection) {
     BatchAttempt attempt = new BatchAttempt();
-    ReadGuard.Call guard = rounds.plan().guard();
+    ReadGuard.Call guard = rounds.plan().guard().orElse(null);
     try (NodeConnection connection = Attempt.borrow(lane, rounds.plan(), lender)) {
       try {
         CommandArguments first = commands.get(0).command().getArguments();

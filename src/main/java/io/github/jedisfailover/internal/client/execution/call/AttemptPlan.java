@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.routing.limits.Patience;
 import io.github.jedisfailover.internal.client.routing.limits.StallWait;
 import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -206,7 +207,7 @@ public final class AttemptPlan {
     return intent;
   }
 
-  public ReadGuard.@Nullable Call guard() {
-    return guard;
+  public Optional<ReadGuard.Call> guard() {
+    return Optional.ofNullable(guard);
   }
 }
