@@ -21,9 +21,12 @@ import org.jspecify.annotations.NullMarked;
 public final class PauseRule {
   private PauseRule() {}
 
-  /** Whether the decision reinstates the master, or adopts a node that was promoted already. */
+  /**
+   * Whether the decision reinstates the master, or adopts a node that was promoted already. With
+   * {@code copies}, a failover chooses by acknowledgements, so it may pass over the master.
+   */
   public static boolean needsNoPromotion(Group g, Decision decision) {
-    return keepsMaster(g, decision)
+    return keepsMaster(g, decision) && !g.countsCopies()
         || decision.node().map(g::node).filter(n -> wasPromoted(g, n)).isPresent();
   }
 

@@ -266,6 +266,14 @@ class ElectionSimulationTest {
     assertThat(run.world().count(Tally.STRANGERS)).isPositive();
   }
 
+  /** In this run, a master with {@code copies} restarts at a new address during a pause. */
+  @Test
+  void aMovedMasterWithCopiesIsNotReplacedDuringAPause() {
+    RandomRun run = withVerdicts(Kind.NAMES.run(1_050_017, null), 1_050_017);
+    run.play();
+    assertThat(run.world().count(Tally.STRANGERS)).isPositive();
+  }
+
   /** In this run, the master and a replica are recreated from snapshots, and then end. */
   @Test
   void clientsWaitWhileOnlyAbandonedNodesHaveAnAcknowledgedWrite() {
