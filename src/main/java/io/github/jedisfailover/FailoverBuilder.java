@@ -111,8 +111,9 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    * Sets what belongs to a preset, for the monitor too if that is set by name; a {@link
    * MonitorConfig} has its own. What is set afterwards counts more.
    *
-   * <p>{@link Preset#STANDARD} and the {@link #nodes} are a complete configuration. That preset
-   * only supplies defaults, so its position among the calls does not matter.
+   * <p>{@link Preset#RECOMMENDED} and the {@link #nodes} are a complete configuration. That preset
+   * and {@link Preset#STANDARD} only supply defaults, so their position among the calls does not
+   * matter.
    *
    * @param preset the preset
    * @return this builder
@@ -263,7 +264,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    * SharedConnections#OFF}. For applications with more callers than connections, as with virtual
    * threads.
    *
-   * @param when off, on, or while the pool is too small
+   * @param when {@code OFF}, {@code ON}, {@code AUTO} or {@code ALL}
    * @return this builder
    */
   public final B sharedConnections(SharedConnections when) {
@@ -389,9 +390,10 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * Sets the default of both {@link #callTimeout} and {@link #socketTimeout}, like Lettuce's
-   * command timeout. Those setters, their named settings, a preset, and a {@link #clientConfig}
-   * with another socket timeout than 2 s take precedence in any order. A long value does not delay
-   * handshakes, connection checks or calls that fail fast.
+   * command timeout. Those setters, their named settings, a preset other than {@link
+   * Preset#RECOMMENDED}, and a {@link #clientConfig} with another socket timeout than 2 s take
+   * precedence in any order. A long value does not delay handshakes, connection checks or calls
+   * that fail fast.
    *
    * @param timeout 1 ms to 1 h, in whole milliseconds
    * @return this builder
@@ -482,6 +484,21 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   public final B unreachableAfter(Duration unreachableAfter) {
     return settings(
         Map.of("unreachableAfter", Objects.requireNonNull(unreachableAfter, "unreachableAfter")));
+  }
+
+  /**
+   * Sets how long the master may be silent before it is replaced, if a replica was in sync. The
+   * setting requires {@link ElectionMode#NODES}. It is unset by default, because a longer stall
+   * then causes a failover, which can lose {@link Durability#ASYNC} writes. {@link
+   * Preset#RECOMMENDED} sets 10 s unless {@link #downAfter} is set. With {@link
+   * #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#hungAfter} instead.
+   *
+   * @param hungAfter 6 s to 1 h
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B hungAfter(Duration hungAfter) {
+    return settings(Map.of("hungAfter", Objects.requireNonNull(hungAfter, "hungAfter")));
   }
 
   /**

@@ -37,7 +37,7 @@ import redis.clients.jedis.JedisPoolConfig;
  * <pre>{@code
  * JedisPool pool = JedisFailoverPool.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
- *     .preset(Preset.STANDARD)
+ *     .preset(Preset.RECOMMENDED)
  *     .build();
  * try (Jedis jedis = pool.getResource()) {
  *   jedis.set("order:1", "paid");
@@ -188,7 +188,7 @@ public class JedisFailoverPool extends JedisPool {
     List<String> ignored = settings.ignoredByJedisPool();
     if (!ignored.isEmpty()) {
       log.warn(
-          "[{}] JedisFailoverPool ignores {}. Use poolConfig(..), or set preset to standard",
+          "[{}] JedisFailoverPool ignores {}. Use poolConfig(..), or set preset to recommended",
           runtime.observation().figures().client(),
           String.join(", ", ignored));
     }

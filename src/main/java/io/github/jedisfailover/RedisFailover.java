@@ -21,8 +21,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * <pre>{@code
  * RedisFailover ha = RedisFailover.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
- *     .preset(Preset.STANDARD)
- *     .retryWrites(true)
+ *     .preset(Preset.RECOMMENDED)
  *     .build();
  * RedisClient redis = RedisClient.builder()
  *     .clientConfig(ha.clientConfig())

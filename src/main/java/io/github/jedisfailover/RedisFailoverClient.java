@@ -19,8 +19,7 @@ import redis.clients.jedis.UnifiedJedis;
  * <pre>{@code
  * try (RedisFailoverClient redis = RedisFailoverClient.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379") // any may be the master
- *     .preset(Preset.STANDARD)
- *     .retryWrites(true)
+ *     .preset(Preset.RECOMMENDED)
  *     .build()) {
  *   redis.set("order:1", "paid");          // the master
  *   String state = redis.get("order:1");   // a replica that has this write, or the master

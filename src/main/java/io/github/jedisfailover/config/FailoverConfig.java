@@ -30,6 +30,7 @@ public final class FailoverConfig {
   private static final int STANDARD_POOL_SIZE = 32;
   private static final int STANDARD_WRITE_LIMIT = 200;
   private static final Duration DEFAULT_CALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RECOMMENDED_CALL_TIMEOUT = Duration.ofSeconds(15);
 
   private final Set<Preset> presets;
   private final String clientName;
@@ -42,7 +43,7 @@ public final class FailoverConfig {
   private final boolean subscribeByReadFrom;
   private final boolean touchKeys;
   private final RetryPolicy retry;
-  private final boolean retryWrites;
+  private final Boolean retryWrites; // null unless set
   private final String retryWritesKeyPrefix;
   private final TimeoutOrigin socketTimeoutOrigin;
   private final Duration callTimeout; // null unless set
@@ -137,7 +138,8 @@ public final class FailoverConfig {
    * Returns whether a preset was selected, even if other settings override its values.
    *
    * @param preset the preset
-   * @return {@code true} if the builder, a URI or a named setting selected it
+   * @return {@code true} if the builder, a URI or a named setting selected it. {@link
+   *     Preset#RECOMMENDED} also selects {@link Preset#STANDARD}.
    */
   public boolean hasPreset(Preset preset) {
     return presets.contains(preset);
@@ -237,10 +239,10 @@ public final class FailoverConfig {
   /**
    * Returns whether a write without a reply is retried if the new master provably lacks it.
    *
-   * @return {@code false} by default and in every preset
+   * @return {@code false} by default, and {@code true} with {@link Preset#RECOMMENDED}
    */
   public boolean retryWrites() {
-    return retryWrites;
+    return retryWrites == null ? hasPreset(Preset.RECOMMENDED) : retryWrites;
   }
 
   /**
@@ -261,7 +263,7 @@ public final class FailoverConfig {
    *     of 2 s and was not {@linkplain Builder#socketTimeout set explicitly}
    */
   public boolean writesOutlastSocketTimeout() {
-    return retryWrites && socketTimeoutOrigin == TimeoutOrigin.DEFAULT;
+    return retryWrites() && socketTimeoutOrigin == TimeoutOrigin.DEFAULT;
   }
 
   /**
@@ -273,13 +275,17 @@ public final class FailoverConfig {
     if (callTimeout != null) {
       return callTimeout;
     }
-    return commandTimeout == null ? DEFAULT_CALL_TIMEOUT : commandTimeout;
+    if (commandTimeout != null) {
+      return commandTimeout;
+    }
+    return hasPreset(Preset.RECOMMENDED) ? RECOMMENDED_CALL_TIMEOUT : DEFAULT_CALL_TIMEOUT;
   }
 
   /**
    * Returns the deadline of a call that fails fast.
    *
-   * @return {@link #callTimeout()}, unless {@link Builder#commandTimeout} has raised its default
+   * @return {@link #callTimeout()}, unless {@link Builder#commandTimeout} or {@link
+   *     Preset#RECOMMENDED} has raised its default
    */
   public Duration failFastTimeout() {
     return callTimeout == null && callTimeout().compareTo(DEFAULT_CALL_TIMEOUT) > 0
@@ -399,7 +405,7 @@ public final class FailoverConfig {
     private boolean subscribeByReadFrom;
     private boolean touchKeys = true;
     private RetryPolicy retry = RetryPolicy.DEFAULT;
-    private boolean retryWrites;
+    private Boolean retryWrites;
     private String retryWritesKeyPrefix = "jedis-failover-sent-";
     private TimeoutOrigin socketTimeoutOrigin = TimeoutOrigin.DEFAULT;
     private Duration callTimeout;
@@ -419,8 +425,8 @@ public final class FailoverConfig {
 
     /**
      * Sets what belongs to a preset; what is set afterwards counts more. Changes time-outs of the
-     * {@code clientConfig} set so far and keeps the rest of it. {@link Preset#STANDARD} also leaves
-     * the settings of earlier calls unchanged.
+     * {@code clientConfig} set so far and keeps the rest of it. {@link Preset#STANDARD} and {@link
+     * Preset#RECOMMENDED} also leave the settings of earlier calls unchanged.
      *
      * @param preset the preset
      * @return this builder
@@ -636,9 +642,10 @@ public final class FailoverConfig {
 
     /**
      * Sets whether a write without a reply is retried if the new master provably lacks it; default
-     * {@code false}. The proof needs Redis 7.0 and a marker key, which {@code SCAN} and {@code
-     * DBSIZE} show. Such a write also waits for a stalled master until {@link #callTimeout}. The
-     * manual states the guarantee under <em>Retried writes</em>.
+     * {@code false}, and {@code true} with {@link Preset#RECOMMENDED}. The proof needs Redis 7.0
+     * and a marker key, which {@code SCAN} and {@code DBSIZE} show. Such a write also waits for a
+     * stalled master until {@link #callTimeout}. The manual states the guarantee under <em>Retried
+     * writes</em>.
      *
      * @param enabled {@code true} is recommended
      * @return this builder
@@ -663,8 +670,8 @@ public final class FailoverConfig {
 
     /**
      * Deadline of one call: waiting for a connection, for a new master and all repeats included. 1
-     * ms to 1 h; default 10 s. A reply that is already being waited for is bounded by the socket
-     * timeout instead, except with {@link #retryWrites}.
+     * ms to 1 h; default 10 s, and 15 s with {@link Preset#RECOMMENDED}. A reply that is already
+     * being waited for is bounded by the socket timeout instead, except with {@link #retryWrites}.
      *
      * @param timeout the duration, in whole milliseconds
      * @return this builder
@@ -678,9 +685,9 @@ public final class FailoverConfig {
 
     /**
      * Sets the default of both {@link #callTimeout} and {@link #socketTimeout}, like Lettuce's
-     * command timeout. Those setters, a preset, and a {@link #clientConfig} with another socket
-     * timeout than 2 s take precedence in any order. A long value does not delay handshakes,
-     * connection checks or calls that fail fast.
+     * command timeout. Those setters, a preset other than {@link Preset#RECOMMENDED}, and a {@link
+     * #clientConfig} with another socket timeout than 2 s take precedence in any order. A long
+     * value does not delay handshakes, connection checks or calls that fail fast.
      *
      * @param timeout 1 ms to 1 h, in whole milliseconds
      * @return this builder
@@ -780,7 +787,7 @@ public final class FailoverConfig {
      * SharedConnections#OFF}. For applications with more callers than connections, as with virtual
      * threads.
      *
-     * @param when off, on, or while the pool is too small
+     * @param when {@code OFF}, {@code ON}, {@code AUTO} or {@code ALL}
      * @return this builder
      */
     public Builder sharedConnections(SharedConnections when) {

@@ -34,6 +34,7 @@ import redis.clients.jedis.RedisCredentials;
 public final class MonitorConfig {
   private static final String AUTO = "auto";
   private static final Duration STANDARD_UNREACHABLE_AFTER = Duration.ofSeconds(3);
+  private static final Duration RECOMMENDED_HUNG_AFTER = Duration.ofSeconds(10);
 
   private final ElectionMode election;
   private final Supplier<RedisCredentials> credentials;
@@ -44,6 +45,7 @@ public final class MonitorConfig {
   private final int quorum;
   private final Duration downAfter;
   private final Duration unreachableAfter;
+  private final Duration hungAfter;
   private final boolean mayLead;
   private final NodeAddress sentinelPort;
   private final List<NodeAddress> sentinelPortPeers;
@@ -72,6 +74,7 @@ public final class MonitorConfig {
         b.unreachableAfter == null && b.prefersNodeElection && election == ElectionMode.NODES
             ? STANDARD_UNREACHABLE_AFTER
             : b.unreachableAfter;
+    this.hungAfter = b.hungAfter();
     this.mayLead = b.mayLead;
     this.sentinelPort = b.sentinelPort;
     this.sentinelPortPeers = b.sentinelPortPeers;
@@ -177,6 +180,15 @@ public final class MonitorConfig {
    */
   public Optional<Duration> unreachableAfter() {
     return Optional.ofNullable(unreachableAfter);
+  }
+
+  /**
+   * Returns how long the master may be silent before a replica that was in sync replaces it.
+   *
+   * @return empty if only {@link #downAfter()} applies
+   */
+  public Optional<Duration> hungAfter() {
+    return Optional.ofNullable(hungAfter);
   }
 
   /**
@@ -313,6 +325,7 @@ public final class MonitorConfig {
   public static final class Builder {
     private ElectionMode election;
     private boolean prefersNodeElection;
+    private boolean prefersHungAfter;
     private Supplier<RedisCredentials> credentials;
     private List<NodeAddress> voters = List.of();
     private NodeAddress listen;
@@ -320,7 +333,9 @@ public final class MonitorConfig {
     private Path stateDirectory;
     private int quorum;
     private Duration downAfter = Duration.ofSeconds(30);
+    private boolean hasDownAfter;
     private Duration unreachableAfter;
+    private Duration hungAfter;
     private boolean mayLead = true;
     private NodeAddress sentinelPort;
     private List<NodeAddress> sentinelPortPeers = List.of();
@@ -339,7 +354,8 @@ public final class MonitorConfig {
 
     /**
      * Sets what belongs to a preset; what is set afterwards counts more. {@link Preset#STANDARD}
-     * also leaves the settings of earlier calls unchanged, and sets nothing if there are voters.
+     * and {@link Preset#RECOMMENDED} also leave the settings of earlier calls unchanged, and set
+     * nothing if there are voters.
      *
      * @param preset the preset
      * @return this builder
@@ -351,6 +367,16 @@ public final class MonitorConfig {
 
     void preferNodeElection() {
       prefersNodeElection = true;
+    }
+
+    void preferRecommended() {
+      preferNodeElection();
+      prefersHungAfter = true;
+    }
+
+    private Duration hungAfter() {
+      boolean byPreset = prefersHungAfter && !hasDownAfter && election() == ElectionMode.NODES;
+      return hungAfter == null && byPreset ? RECOMMENDED_HUNG_AFTER : hungAfter;
     }
 
     private ElectionMode election() {
@@ -498,6 +524,32 @@ public final class MonitorConfig {
     public Builder downAfter(Duration downAfter) {
       this.downAfter =
           Checks.between("downAfter", downAfter, Duration.ofMillis(100), Duration.ofHours(1));
+      hasDownAfter = true;
+      return this;
+    }
+
+    /**
+     * Sets how long the master may be silent before it is replaced, if a replica was in sync. A
+     * master that replies {@code BUSY} or {@code LOADING} is not silent, and all other times still
+     * derive from {@link #downAfter}. The setting requires {@link ElectionMode#NODES}. It is unset
+     * by default, and {@link Preset#RECOMMENDED} sets 10 s unless {@code downAfter} is set.
+     *
+     * <p>A command or a fork that takes longer then causes a failover and a full resynchronization.
+     * If the former master wakes, it can acknowledge {@link Durability#ASYNC} writes that are lost.
+     *
+     * @param hungAfter 6 s to 1 h, in whole milliseconds
+     * @return this builder
+     * @throws IllegalArgumentException if out of range
+     */
+    public Builder hungAfter(Duration hungAfter) {
+      Duration min = Duration.ofSeconds(6);
+      if (Objects.requireNonNull(hungAfter, "hungAfter").compareTo(min) < 0) {
+        throw new IllegalArgumentException(
+            "hungAfter must be at least 6 s, because a master that runs a script is silent for 5 s before it replies BUSY, was "
+                + hungAfter.toMillis()
+                + " ms");
+      }
+      this.hungAfter = Checks.between("hungAfter", hungAfter, min, Duration.ofHours(1));
       return this;
     }
 
@@ -757,6 +809,10 @@ public final class MonitorConfig {
         throw new IllegalArgumentException(
             "unreachableAfter must not be set unless election is nodes, because voters and Sentinels treat an unreachable master like a busy one. Remove the setting, or use node election");
       }
+      if (hungAfter != null) {
+        throw new IllegalArgumentException(
+            "hungAfter must not be set unless election is nodes, because voters and Sentinels wait for downAfter. Remove the setting, or use node election");
+      }
       if (!mayLead) {
         throw new IllegalArgumentException(
             "mayLead must not be false unless election is nodes. With voters, a client without 'listen' runs no monitor");
@@ -801,7 +857,7 @@ public final class MonitorConfig {
         throw new IllegalArgumentException(
             "monitors (in Java, voters) must be set when "
                 + setting
-                + " is set. Without them, the preset standard selects node election, which has no voters");
+                + " is set. Without them, the preset selects node election, which has no voters");
       }
       if (isSet) {
         throw new IllegalArgumentException(

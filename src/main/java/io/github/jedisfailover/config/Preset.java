@@ -59,8 +59,8 @@ public enum Preset {
               .parallelSyncs(1)),
 
   /**
-   * The recommended settings, which need only the nodes to be a complete configuration. Monitors:
-   * {@link ElectionMode#NODES} with an {@code unreachableAfter} of 3 s. Client: {@link
+   * Node election and multiplexing, which need only the nodes to be a complete configuration.
+   * Monitors: {@link ElectionMode#NODES} with an {@code unreachableAfter} of 3 s. Client: {@link
    * SharedConnections#ALL}, a {@code sharedWriteLimit} of 200, and a pool of 32 connections per
    * node. Up to 64 blocking commands and subscriptions per node do not count towards that size,
    * unless the application sets it. A {@code JedisFailoverPool} cannot multiplex, and gets a pool
@@ -72,10 +72,25 @@ public enum Preset {
    *
    * <p>A network partition of 3 s causes a failover, which can lose {@link Durability#ASYNC}
    * writes. If the master crashes under full load, up to 200 multiplexed writes have an unknown
-   * outcome, so also enable {@link FailoverConfig.Builder#retryWrites retryWrites}. The page
-   * <em>Configuration</em> of the manual lists all costs.
+   * outcome, so prefer {@link #RECOMMENDED}, which retries them. The page <em>Configuration</em> of
+   * the manual lists all costs.
    */
-  STANDARD(client -> {}, MonitorConfig.Builder::preferNodeElection); // FailoverConfig has the rest.
+  STANDARD(client -> {}, MonitorConfig.Builder::preferNodeElection), // FailoverConfig has the rest.
+
+  /**
+   * The recommended settings, which need only the nodes to be a complete configuration. This preset
+   * selects {@link #STANDARD}, and adds {@link FailoverConfig.Builder#retryWrites retryWrites}, a
+   * {@code callTimeout} of 15 s, and a {@link MonitorConfig.Builder#hungAfter hungAfter} of 10 s
+   * unless {@code downAfter} is set. Its values are defaults in the same way.
+   *
+   * <p>Writes are no longer retried once a master has refused them with {@code NOREPLICAS} for 10
+   * s. In Spring, a degraded group leaves the application's overall health {@code UP}, and a
+   * blocking stream read returns nothing if no master serves it in time.
+   *
+   * <p>A stall of the master of more than 10 s causes a failover, which can lose {@link
+   * Durability#ASYNC} writes. Later releases may change the values, with an upgrade note.
+   */
+  RECOMMENDED(client -> client.preset(STANDARD), MonitorConfig.Builder::preferRecommended);
 
   private final Consumer<FailoverConfig.Builder> client;
   private final Consumer<MonitorConfig.Builder> monitor;

@@ -81,7 +81,7 @@ final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSet
     }
     String start =
         message.contains(ConfiguredMode.MISSING)
-            ? "Set jedis-failover.preset=standard (node election with the recommended settings), or"
+            ? "Set jedis-failover.preset=recommended (automatic failover by node election), or"
             : "Set";
     return message.contains("failover mode is configured")
         ? start

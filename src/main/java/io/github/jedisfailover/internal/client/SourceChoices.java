@@ -181,8 +181,8 @@ public final class SourceChoices {
     if (chosen.isEmpty()) {
       throw new IllegalArgumentException(
           ConfiguredMode.MISSING
-              + " Set 'preset' to standard (automatic failover with at least three nodes, and the"
-              + " recommended settings). Otherwise set 'election' to nodes (that failover mode"
+              + " Set 'preset' to recommended (automatic failover with at least three nodes)."
+              + " Otherwise set 'election' to nodes (that failover mode"
               + " alone), 'monitors' (voting monitors; in Java,"
               + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
               + " automatic failover).");

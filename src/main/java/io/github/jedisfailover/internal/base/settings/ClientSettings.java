@@ -39,7 +39,7 @@ final class ClientSettings {
                 Preset.class,
                 (d, t) -> d.preset(t.oneOf(List.of(Preset.values()), Enum::name)))
             .about(
-                "Predefined group of settings; standard is recommended. Any other setting overrides it."),
+                "Predefined group of settings, usually recommended. Any other setting overrides it."),
         Setting.ofList(
                 "nodes", String.class, (d, t) -> d.client.nodes(t.addresses(100, Addresses::node)))
             .about(

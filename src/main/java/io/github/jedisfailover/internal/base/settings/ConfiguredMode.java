@@ -18,7 +18,8 @@ public final class ConfiguredMode {
   /** Returns whether {@code election} or the preset selects node election. */
   public static boolean isNodeElection(Map<String, ?> settings) {
     return has(settings, "election", "nodes")
-        || has(settings, "preset", "standard") && !isExplicit(settings);
+        || (has(settings, "preset", "standard") || has(settings, "preset", "recommended"))
+            && !isExplicit(settings);
   }
 
   /** Returns whether a setting other than the preset selects a mode. */

@@ -78,6 +78,11 @@ final class Draft {
     needsNodeElection = true;
   }
 
+  void hungAfter(Duration time) {
+    monitor("hungAfter").hungAfter(time);
+    needsNodeElection = true;
+  }
+
   void mayLead(boolean mayLead) {
     monitor("mayLead").mayLead(mayLead);
     needsNodeElection |= !mayLead;
@@ -172,7 +177,7 @@ final class Draft {
   }
 
   boolean isStandard() {
-    return presets.contains(Preset.STANDARD);
+    return presets.contains(Preset.STANDARD) || presets.contains(Preset.RECOMMENDED);
   }
 
   private ElectionMode electionMode(boolean hasOtherMode) {

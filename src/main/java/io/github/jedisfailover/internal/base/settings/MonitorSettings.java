@@ -80,6 +80,9 @@ final class MonitorSettings {
         Setting.of("unreachableAfter", Duration.class, (d, t) -> d.unreachableAfter(t.duration()))
             .about(
                 "How long the master's host may be unreachable before a failover, at least 3s. It requires node election. A longer network partition can then lose writes."),
+        Setting.of("hungAfter", Duration.class, (d, t) -> d.hungAfter(t.duration()))
+            .about(
+                "How long the master may be silent before a replica that was in sync replaces it, at least 6s. It requires node election. A longer stall then causes a failover."),
         Setting.of("mayLead", Boolean.class, (d, t) -> d.mayLead(t.truth()))
             .about(
                 "Whether this client may lead node election. If not, it needs no administrative permissions, and another client must lead.",

@@ -19,7 +19,7 @@ public enum SpringOnlyProperty {
       "Whether to add a reactive connection factory, with which Lettuce follows the master."),
   OBSERVATIONS(
       null,
-      "Whether each call is a Micrometer observation. The default is true with the preset standard, and false without it."),
+      "Whether each call is a Micrometer observation. The default is true with the presets recommended and standard, and false without them."),
   COMPATIBILITY(
       "jedis",
       "The Spring Data driver to imitate. With lettuce, exceptions and script results are Lettuce's, reads go to the master, and spring.data.redis.timeout or 60s is the default of call-timeout and socket-timeout.");

@@ -71,6 +71,7 @@ final class Dump {
     lines.add("downAfter " + monitor.downAfter());
     lines.add(
         "unreachableAfter " + monitor.unreachableAfter().map(Object::toString).orElse("not set"));
+    lines.add("hungAfter " + monitor.hungAfter().map(Object::toString).orElse("not set"));
     lines.add("masterRebootDownAfterPeriod " + monitor.masterRebootDownAfterPeriod());
     lines.add("failoverTimeout " + monitor.failoverTimeout());
     lines.add("parallelSyncs " + monitor.parallelSyncs());

@@ -46,6 +46,7 @@ public final class DeploymentReader {
           "preset",
           "downAfter",
           "unreachableAfter",
+          "hungAfter",
           "copies",
           "whenUncertain",
           "restartGrace");
