@@ -62,6 +62,46 @@ class ElectionUpgradeIT {
   }
 
   @Test
+  void theReleaseContinuesTheHistoryAfterAHungMasterWasReplaced() throws IOException {
+    assumeTrue(Version.followsReadme(), "the clients have no preset");
+    try (RedisServers servers = RedisServers.open();
+        VersionedClients clients = new VersionedClients(servers, servers.group(2), false)) {
+      LoadProcess present = clients.start(Version.PRESENT);
+      await()
+          .pollInSameThread()
+          .atMost(Waits.JVM_START)
+          .until(present::status, HEALTHY_LEADER::equals);
+      LoadProcess released = startFollower(clients, present, Version.RELEASED);
+      failOver(
+          clients,
+          RedisNode::freeze,
+          (old, master) -> {
+            old.kill();
+            old.startAsReplicaOf(master);
+          });
+      awaitHealthy(present, released);
+      List<MasterHistory.Change> hang = history(clients.group().master()).changes();
+
+      clients.stop(present, 1);
+      await().until(released::status, HEALTHY_LEADER::equals);
+      failOver(clients, RedisNode::kill, RedisNode::startAsReplicaOf);
+      clients.stop(released, CRASHES);
+      clients.checkWrites();
+
+      RedisNode master = clients.group().master();
+      if (hasHistory(master)) {
+        assertThat(hang).hasSize(1);
+        assertThat(history(master).changes())
+            .hasSize(2)
+            .first()
+            .usingRecursiveComparison()
+            .ignoringFields("lastEpoch")
+            .isEqualTo(hang.get(0));
+      }
+    }
+  }
+
+  @Test
   void eachCrashedMasterReturnsUnderItsHostNameAtANewAddress() throws IOException {
     try (RedisServers servers = RedisServers.open()) {
       NamedGroup pods = new NamedGroup(servers);
@@ -170,12 +210,11 @@ class ElectionUpgradeIT {
    */
   private static void assertHistory(RedisGroup group) {
     RedisNode master = group.master();
-    if (master.info("server").get("redis_version").startsWith("6.")) {
-      return; // Its setting is too short for a history.
+    if (!hasHistory(master)) {
+      return;
     }
     ElectionRecord record = ElectionStage.record(master);
-    MasterHistory history =
-        MasterHistory.of(List.of(Register.parse(ElectionStage.setting(master))), record);
+    MasterHistory history = history(master);
     if (Version.releaseKeepsHistory()) {
       assertThat(history.changes())
           .hasSize(3)
@@ -187,6 +226,16 @@ class ElectionUpgradeIT {
     assertThat(history.changes()).hasSize(1);
     assertThat(history.changes().get(0).formerEpoch()).isGreaterThan(history.knownEpoch(0));
     assertThat(record.group().configEpoch()).isGreaterThan(history.knownEpoch(1));
+  }
+
+  /** The setting of Redis 6.2 is too short for a history. */
+  private static boolean hasHistory(RedisNode node) {
+    return !node.info("server").get("redis_version").startsWith("6.");
+  }
+
+  private static MasterHistory history(RedisNode node) {
+    return MasterHistory.of(
+        List.of(Register.parse(ElectionStage.setting(node))), ElectionStage.record(node));
   }
 
   /** A new client takes over if its startup delays the leader's heartbeats. It is then replaced. */

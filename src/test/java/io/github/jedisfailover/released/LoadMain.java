@@ -14,7 +14,7 @@ import java.util.function.DoubleSupplier;
 /**
  * An application without a voter that writes and reads until its standard input is closed, and then
  * prints the outcomes of its calls. It uses only the API of the first release, except for durable
- * writes, node election and {@code retryWrites}.
+ * writes, node election, presets and {@code retryWrites}.
  */
 public final class LoadMain {
   static final int WRITERS = 4;
@@ -34,7 +34,10 @@ public final class LoadMain {
   static final String STATUS = "status ";
 
   /** The system property that enables {@code retryWrites}. */
-  static final String RETRY_WRITES = "upgrade.retryWrites";
+  static final String RETRY_WRITES = "load.retryWrites";
+
+  /** The system property with the name of a preset, or an empty string for none. */
+  static final String PRESET = "load.preset";
 
   private LoadMain() {}
 
@@ -46,9 +49,14 @@ public final class LoadMain {
     boolean durable = Boolean.parseBoolean(args[3]);
     LeaderGauge gauge = new LeaderGauge();
     RedisFailoverClient.Builder builder = RedisFailoverClient.builder().nodes(args[0].split(","));
+    String preset = System.getProperty(PRESET, "");
+    if (!preset.isEmpty()) {
+      builder.settings(Map.of("preset", preset));
+    }
     if (args[1].isEmpty()) {
       builder
-          .settings(Map.of("election", "nodes", "copies", durable ? "1" : "0", "downAfter", "5s"))
+          .settings(preset.isEmpty() ? Map.of("election", "nodes", "downAfter", "5s") : Map.of())
+          .settings(Map.of("copies", durable ? "1" : "0"))
           .startTimeout(Duration.ofMinutes(1))
           .callTimeout(Duration.ofMinutes(1))
           .metrics(gauge);

@@ -58,7 +58,7 @@ final class LoadProcess implements AutoCloseable {
     this.prefix = directory.getFileName() + ":" + version + ":";
     this.output = directory.resolve("load-" + version);
     List<String> command = ChildJvm.commandWith(version.classPath(), jvmOptions);
-    command.add("-D" + LoadMain.RETRY_WRITES + "=" + version.retriesWrites());
+    command.addAll(version.settings());
     command.addAll(List.of("-Xmx128m", LoadMain.class.getName()));
     command.addAll(List.of(list(nodes), list(voters), prefix, Boolean.toString(durable)));
     try {

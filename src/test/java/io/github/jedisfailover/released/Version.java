@@ -1,6 +1,5 @@
 package io.github.jedisfailover.released;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.testsupport.MonitorMain;
@@ -12,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 /** The library version of a child JVM. Its main class always comes from the current tests. */
 enum Version {
@@ -25,12 +25,22 @@ enum Version {
   }
 
   /**
-   * With {@code -Dupgrade.retryWrites=true}, the clients of each version that has that setting use
-   * it.
+   * With {@code -Dupgrade.readme=true}, the clients of each version have the settings of its
+   * README. The release must be {@code 8bcd6835} or later.
    */
-  boolean retriesWrites() {
-    return Boolean.getBoolean(LoadMain.RETRY_WRITES)
-        && supports(FailoverConfig.class, "retryWrites");
+  static boolean followsReadme() {
+    return Boolean.getBoolean("upgrade.readme");
+  }
+
+  /** Returns the JVM options that give {@link LoadMain} its settings. */
+  List<String> settings() {
+    if (!followsReadme()) {
+      return List.of();
+    }
+    // The preset recommended and hungAfter belong to the same release.
+    return supports(MonitorConfig.class, "hungAfter")
+        ? List.of("-D" + LoadMain.PRESET + "=recommended")
+        : List.of("-D" + LoadMain.PRESET + "=standard", "-D" + LoadMain.RETRY_WRITES + "=true");
   }
 
   Version other() {

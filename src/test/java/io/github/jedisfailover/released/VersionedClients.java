@@ -118,7 +118,7 @@ final class VersionedClients implements AutoCloseable {
     System.out.printf("[rolling] The master has %d writes%n", written.size());
     Set<?> distinct = new HashSet<>(written);
     assertThat(distinct).as("distinct writes").hasSameSizeAs(written);
-    if (Version.PRESENT.retriesWrites()) {
+    if (Version.followsReadme()) {
       assertThat(group().nodes()).as("markers").anyMatch(node -> node.calls("pexpireat") > 0);
     }
     if (durable) {
