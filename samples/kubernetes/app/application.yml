@@ -1,7 +1,6 @@
 jedis-failover:
   nodes: redis-0.redis:6379, redis-1.redis:6379, redis-2.redis:6379
-  preset: standard                      # Node election and multiplexing. A partition of 3 s can lose writes.
-  retry-writes: true                    # Retries a write in flight if the new master lacks it.
+  preset: recommended                   # Automatic failover. A partition of 3 s or a stall of 10 s can lose writes.
   password: ${REDIS_PASSWORD}
   start-timeout: 0ms                    # The application may start before Redis.
   read-from: replica-preferred

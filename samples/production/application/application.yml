@@ -2,8 +2,7 @@
 jedis-failover:
   master-name: "shop"
   nodes: "redis-0:6379,redis-1:6379,redis-2:6379"
-  preset: standard
-  retry-writes: true
+  preset: recommended
   user: app
   password: "app-secret"
   monitor-user: monitor

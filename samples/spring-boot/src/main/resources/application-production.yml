@@ -1,5 +1,6 @@
-# Only addresses, credentials and TLS settings differ in production. The servers' files are in samples/production.
+# Only the name, addresses, credentials and TLS settings differ in production. The servers' files are in samples/production.
 jedis-failover:
+  master-name: shop
   nodes: ${REDIS_NODES:redis-0:6379,redis-1:6379,redis-2:6379}
   user: app
   password: ${REDIS_PASSWORD}

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Measures the throughput of {@code SET} with each {@link Durability}. The clients take turns in
- * one JVM, with the {@link ReadmeSettings} and {@code copies: 1}. The argument is the number of
+ * one JVM, with the {@link BenchmarkSettings} and {@code copies: 1}. The argument is the number of
  * rounds (default 20).
  */
 public final class DurabilityCost {
@@ -38,7 +39,7 @@ public final class DurabilityCost {
     for (Durability durability : Durability.values()) {
       clients.put(
           durability,
-          ReadmeSettings.client(group.addresses()).copies(1).durability(durability).build());
+          BenchmarkSettings.client(group.addresses()).copies(1).durability(durability).build());
     }
     clients.values().forEach(ReadmeSettings::awaitHealthy);
     StringBuilder table =

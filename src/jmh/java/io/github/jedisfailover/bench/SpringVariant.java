@@ -1,6 +1,6 @@
 package io.github.jedisfailover.bench;
 
-import io.github.jedisfailover.comparison.ReadmeSettings;
+import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
@@ -19,7 +19,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
  * A Spring Boot application with one Redis configuration. Its name is {@code lettuce}, {@code
- * defaults}, {@code pool-200}, {@code preset} or {@code readme}. {@code +observed} adds an
+ * defaults}, {@code pool-200}, {@code preset} or {@code retries}. {@code +observed} adds an
  * observation registry, and {@code +NAME=VALUE} sets the property {@code jedis-failover.NAME}.
  */
 final class SpringVariant implements AutoCloseable {
@@ -73,8 +73,8 @@ final class SpringVariant implements AutoCloseable {
           case "defaults" -> DEFAULTS;
           case "pool-200" -> DEFAULTS + "+" + POOL_200;
           case "preset" -> "preset=standard";
-          case "readme" ->
-              ReadmeSettings.PROPERTIES.entrySet().stream()
+          case "retries" ->
+              BenchmarkSettings.PROPERTIES.entrySet().stream()
                   .map(Object::toString)
                   .collect(Collectors.joining("+"));
           default -> throw new IllegalArgumentException("Unknown variant " + name);

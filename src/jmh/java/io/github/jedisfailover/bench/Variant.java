@@ -2,6 +2,7 @@ package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -22,7 +23,7 @@ import redis.clients.jedis.UnifiedJedis;
 
 /**
  * The clients under measurement; plain Jedis uses only the master, and the others have the {@link
- * ReadmeSettings}.
+ * BenchmarkSettings}.
  */
 @State(Scope.Benchmark)
 public class Variant {
@@ -54,7 +55,7 @@ public class Variant {
       }
       master.waitReplicas(ReadmeSettings.REPLICAS, 0);
     }
-    RedisFailoverClient ours = ReadmeSettings.client(nodes).build();
+    RedisFailoverClient ours = BenchmarkSettings.client(nodes).build();
     clients.put(Client.RAW, raw(nodes[0]));
     clients.put(Client.OURS, ours);
     clients.put(Client.PAIR, pair(nodes));
@@ -75,7 +76,7 @@ public class Variant {
   }
 
   private UnifiedJedis pair(NodeAddress... nodes) {
-    pair = RedisFailover.builder().nodes(nodes).settings(ReadmeSettings.PROPERTIES).build();
+    pair = RedisFailover.builder().nodes(nodes).settings(BenchmarkSettings.PROPERTIES).build();
     return RedisClient.builder()
         .connectionProvider(pair.connectionProvider())
         .commandExecutor(pair.commandExecutor())

@@ -16,16 +16,20 @@ enum Fault {
   /** The master is paused with SIGSTOP. */
   STOP((redis, master) -> master.freeze()),
 
-  /** The master runs one command for {@link #SLOW_SECONDS}. */
-  SLOW((redis, master) -> runSlowCommand(master)),
+  /** The master runs one command for {@link #SLOW_SECONDS}, which is less than hungAfter. */
+  SLOW((redis, master) -> runCommand(master, Fault.SLOW_SECONDS)),
+
+  /** The master runs one command for {@link #SLOWER_SECONDS}, which is more than hungAfter. */
+  SLOWER((redis, master) -> runCommand(master, Fault.SLOWER_SECONDS)),
 
   /** A network partition separates the master from the replicas, monitors and clients. */
   CUT(Deployment::isolate);
 
-  static final int SLOW_SECONDS = 10;
+  static final int SLOW_SECONDS = 8;
+  static final int SLOWER_SECONDS = 15;
 
   /** With the {@link ReadmeSettings}, a hung master is replaced after this time. */
-  private static final int DOWN_AFTER_SECONDS = 30;
+  private static final int HUNG_AFTER_SECONDS = 10;
 
   private final BiConsumer<Deployment, RedisNode> strike;
 
@@ -33,9 +37,9 @@ enum Fault {
     this.strike = strike;
   }
 
-  private static void runSlowCommand(RedisNode master) {
-    try (Jedis jedis = new Jedis(master.address().host(), master.port(), 2_000 * SLOW_SECONDS)) {
-      jedis.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", Integer.toString(SLOW_SECONDS));
+  private static void runCommand(RedisNode master, int seconds) {
+    try (Jedis jedis = new Jedis(master.address().host(), master.port(), 2_000 * seconds)) {
+      jedis.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", Integer.toString(seconds));
     }
   }
 
@@ -43,7 +47,8 @@ enum Fault {
   long seconds(Duration detection) {
     return switch (this) {
       case SLOW -> SLOW_SECONDS + 1;
-      case STOP -> Math.max(DOWN_AFTER_SECONDS, detection.toSeconds()) + 5;
+      case SLOWER -> SLOWER_SECONDS + 1;
+      case STOP -> Math.max(HUNG_AFTER_SECONDS, detection.toSeconds()) + 10;
       default -> detection.toSeconds() + 8;
     };
   }

@@ -104,6 +104,7 @@ final class OutageChart {
       case KILL -> "The master crashes";
       case STOP -> "The master hangs";
       case SLOW -> "A command blocks the master for " + Fault.SLOW_SECONDS + " s";
+      case SLOWER -> "A command blocks the master for " + Fault.SLOWER_SECONDS + " s";
       case CUT -> "The master's host is lost";
     };
   }

@@ -7,13 +7,12 @@ import io.github.jedisfailover.topology.NodeView;
 import java.util.Map;
 import org.awaitility.Awaitility;
 
-/** The configuration that the README recommends, for all benchmarks that measure it. */
+/** The configuration that the README recommends, which the outage chart measures. */
 public final class ReadmeSettings {
   public static final int REPLICAS = 2;
 
   /** The properties below {@code jedis-failover}, except for the nodes. */
-  public static final Map<String, String> PROPERTIES =
-      Map.of("preset", "standard", "retry-writes", "true");
+  public static final Map<String, String> PROPERTIES = Map.of("preset", "recommended");
 
   private ReadmeSettings() {}
 

@@ -23,10 +23,11 @@ import java.util.function.ToLongFunction;
  *   <li>{@code --client ours,lettuce,..}, see {@link Subject}; {@code jedis+sentinels} uses Redis
  *       Sentinels instead of embedded monitors. A suffix such as {@code @30} sets {@code downAfter}
  *       in seconds (default 1), or {@code unreachableAfter} for {@code readme} (default 3).
- *   <li>{@code --fault none,kill,stop,slow,cut}. A cut drops the master's packets in a new network
- *       namespace, which needs root.
+ *   <li>{@code --fault none,kill,stop,slow,slower,cut}. A cut drops the master's packets in a new
+ *       network namespace, which needs root.
  *   <li>{@code --seconds N}: the duration of a fault, by default 8 more than the client's suffix,
- *       and at least 35 for {@code stop}. The slow command always takes 10.
+ *       and at least 20 for {@code stop}. The command of {@code slow} always takes 8, and that of
+ *       {@code slower} 15.
  *   <li>{@code --writer other}: the client only reads, and plain Jedis writes
  *   <li>{@code --chart FILE} for the SVG chart, by default {@code target/outage.svg}
  * </ul>
@@ -56,7 +57,7 @@ public final class SideBySide {
         "backward",
         "failover");
     OutageChart chart = new OutageChart();
-    for (String fault : option(args, "--fault", "kill,cut,slow,stop").split(",")) {
+    for (String fault : option(args, "--fault", "kill,cut,stop,slow,slower").split(",")) {
       Map<String, List<Figures>> found = new LinkedHashMap<>();
       for (int run = 0; run < runs; run++) {
         for (String client : option(args, "--client", CLIENTS).split(",")) {

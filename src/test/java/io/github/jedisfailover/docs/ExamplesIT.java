@@ -128,7 +128,8 @@ class ExamplesIT {
       applications.add(application(block, main, host));
     }
     boolean seesNoVoters =
-        block.text().matches("(?s).*(JedisSentinelPool|election: nodes|preset: standard).*");
+        block.text().matches("(?s).*(JedisSentinelPool|election: nodes|preset: recommended).*")
+            && !block.text().matches("(?s).*(monitors|sentinels): .*");
     int voters = seesNoVoters ? 0 : 3;
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 

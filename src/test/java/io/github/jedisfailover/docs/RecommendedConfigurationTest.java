@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,21 +24,35 @@ class RecommendedConfigurationTest {
     "security.md, jedis-failover:, spring-boot/src/main/resources/application-production.yml"
   })
   void theSampleHasEveryLineOfTheBlock(String page, String start, String sample) {
-    String block =
-        PageCommands.blocks().stream()
-            .filter(b -> b.page().endsWith(page) && b.text().startsWith(start))
-            .findFirst()
-            .orElseThrow()
-            .text();
     assertThat(settings(PageCommands.read(Path.of("samples", sample))))
-        .containsAll(settings(block));
+        .containsAll(settings(block(page, start)));
   }
 
-  /** Omits comments and the addresses, which differ between environments. */
+  /** An application with another name does not start on the group of the page Production. */
+  @Test
+  void theProductionSettingsNameTheGroupOfInit() {
+    String profile = "samples/spring-boot/src/main/resources/application-production.yml";
+    assertThat(
+            List.of(
+                block("production.md", "jedis-failover:"),
+                block("security.md", "jedis-failover:"),
+                PageCommands.read(Path.of(profile))))
+        .allSatisfy(text -> assertThat(text).contains("  master-name: shop\n"));
+  }
+
+  private static String block(String page, String start) {
+    return PageCommands.blocks().stream()
+        .filter(b -> b.page().endsWith(page) && b.text().startsWith(start))
+        .findFirst()
+        .orElseThrow()
+        .text();
+  }
+
+  /** Omits comments and the name and the addresses, which differ between environments. */
   private static List<String> settings(String text) {
     return text.lines()
         .map(line -> line.replaceFirst("#.*", "").strip())
-        .filter(line -> !line.isEmpty() && !line.startsWith("nodes:"))
+        .filter(line -> !line.isEmpty() && !line.matches("(nodes|master-name):.*"))
         .toList();
   }
 }

@@ -10,6 +10,7 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -106,7 +107,7 @@ class SecurityPageIT {
         .isEqualTo(
             "monitor on >monitor-secret resetchannels "
                 + ElectionChannels.ACL_RULES
-                + " &__jedis_failover__:leader");
+                + " +function|kill &__jedis_failover__:leader");
     startNodes(rules);
     MonitorConfig monitor =
         MonitorConfig.builder()
@@ -151,7 +152,7 @@ class SecurityPageIT {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
         .clientConfig(user("app"))
-        .retryWrites(true)
+        .preset(Preset.RECOMMENDED)
         .startTimeout(Duration.ofSeconds(60))
         .callTimeout(Duration.ofSeconds(60))
         .copyTimeout(Duration.ofSeconds(30));

@@ -43,10 +43,10 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 6000000 on interrupt the callers in every phase, and most add an {@link
  *       InterruptTrial}. Multiples of four use platform threads. The others use virtual threads,
  *       and are skipped before Java 21.
- *   <li>A third of the seeds in each range use the preset {@code standard}, with {@link
- *       Substitutes} in their programs and a multiplexed slow read. {@code -Dmodel.preset=true}
- *       leaves out the other new seeds.
- *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. {@code
+ *   <li>A third of the seeds in each range use a preset, with {@link Substitutes} in their programs
+ *       and a multiplexed slow read. {@code -Dmodel.preset=true} leaves out the other new seeds.
+ *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. Their preset is
+ *       {@code recommended}, and that of the others is {@code standard}. {@code
  *       -Dmodel.retryWrites=true} leaves out the other new seeds.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>

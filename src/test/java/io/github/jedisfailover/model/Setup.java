@@ -23,7 +23,8 @@ import redis.clients.jedis.RedisProtocol;
  * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or a {@link
  * Deployment}.
  *
- * @param preset whether {@link Preset#STANDARD} is set, and selects {@code shared}
+ * @param preset whether a preset is set, and selects {@code shared}. It is {@link
+ *     Preset#RECOMMENDED} with {@code retryWrites}, and otherwise {@link Preset#STANDARD}.
  * @param retriesUnknown whether the client opts in to retrying writes with an unknown outcome
  * @param retryWrites whether the client retries writes that the next master provably lacks
  * @param childJvm whether the client runs in a separate JVM, which can be paused
@@ -242,12 +243,17 @@ record Setup(
     return durability == Durability.REPLICATED ? 1 : 0;
   }
 
+  /** The explicit timeouts and {@code downAfter} override the times of either preset. */
+  private Preset selectedPreset() {
+    return retryWrites ? Preset.RECOMMENDED : Preset.STANDARD;
+  }
+
   /** Returns the settings that all clients have in node election. */
   MonitorConfig election() {
     MonitorConfig.Builder builder = MonitorConfig.builder().downAfter(downAfter()).copies(copies());
     // The preset's unreachableAfter would fail over during a transient fault.
     return preset && conditions != Conditions.TRANSIENT
-        ? builder.preset(Preset.STANDARD).build()
+        ? builder.preset(selectedPreset()).build()
         : builder.election(ElectionMode.NODES).build();
   }
 
@@ -269,13 +275,12 @@ record Setup(
         .callTimeout(callTimeout())
         .copyTimeout(socketTimeout())
         .durability(durability)
-        .retryWrites(retryWrites)
         .consistency(consistency)
         .readFrom(readFrom);
     if (preset) {
-      builder.preset(Preset.STANDARD);
+      builder.preset(selectedPreset());
     } else {
-      builder.sharedConnections(shared);
+      builder.sharedConnections(shared).retryWrites(retryWrites);
     }
     cache.ifPresent(
         c -> builder.cacheConfig(c.config()).cacheLimits(c.limits()).observeCalls(probe));

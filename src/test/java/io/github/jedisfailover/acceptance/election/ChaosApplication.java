@@ -31,11 +31,14 @@ final class ChaosApplication {
   /** Empty if the setting is not used. */
   static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
 
-  static final boolean PRESET =
-      UNREACHABLE_AFTER.isEmpty()
-          && Boolean.parseBoolean(System.getProperty("chaos.preset", "true"));
+  /** One of {@code recommended}, {@code standard} and {@code none}. */
+  static final String PRESET_NAME =
+      UNREACHABLE_AFTER.isEmpty() ? System.getProperty("chaos.preset", "recommended") : "none";
+
+  static final boolean PRESET = !"none".equals(PRESET_NAME);
+  static final boolean RECOMMENDED = "recommended".equals(PRESET_NAME);
   static final boolean RETRY_WRITES =
-      Boolean.parseBoolean(System.getProperty("chaos.retryWrites", "true"));
+      Boolean.parseBoolean(System.getProperty("chaos.retryWrites", Boolean.toString(RECOMMENDED)));
   static final Durability DURABILITY =
       Durability.valueOf(
           System.getProperty("chaos.durability", "replicated").toUpperCase(Locale.ROOT));
@@ -79,20 +82,24 @@ final class ChaosApplication {
             .settings(failoverSettings())
             .copies(DURABILITY == Durability.REPLICATED ? 1 : 0)
             .durability(DURABILITY)
-            .retryWrites(RETRY_WRITES)
+            .settings(RETRY_WRITES == RECOMMENDED ? Map.of() : Map.of("retryWrites", RETRY_WRITES))
             .metrics(
                 RETRY_WRITES
                     ? new AbsentRetries(() -> System.out.println(ABSENT))
                     : FailoverMetrics.NONE)
-            .callTimeout(Duration.ofSeconds(5))
+            .settings(RECOMMENDED ? Map.of() : Map.of("callTimeout", "5s"))
             .startTimeout(Duration.ofMinutes(5))
             .jmx(false)
             .build();
   }
 
   private static Map<String, String> failoverSettings() {
+    if (RECOMMENDED) {
+      // An explicit downAfter removes the preset's hungAfter.
+      return Map.of("preset", PRESET_NAME, "downAfter", "10s", "hungAfter", "6s");
+    }
     if (PRESET) {
-      return Map.of("preset", "standard", "downAfter", "10s");
+      return Map.of("preset", PRESET_NAME, "downAfter", "10s");
     }
     return UNREACHABLE_AFTER.isEmpty()
         ? Map.of("election", "nodes", "downAfter", "1s")

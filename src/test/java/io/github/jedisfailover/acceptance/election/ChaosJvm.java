@@ -57,7 +57,7 @@ final class ChaosJvm implements AutoCloseable {
             "-Dha.log=" + System.getProperty("ha.log", "INFO"),
             "-Dchaos.durability=" + ChaosApplication.DURABILITY.name(),
             "-Dchaos.retryWrites=" + ChaosApplication.RETRY_WRITES,
-            "-Dchaos.preset=" + ChaosApplication.PRESET,
+            "-Dchaos.preset=" + ChaosApplication.PRESET_NAME,
             "-Dchaos.unreachableAfter=" + ChaosApplication.UNREACHABLE_AFTER));
     List<String> arguments = List.of(toString(), nodes);
     Path log = logs.resolve(this + ".log");

@@ -26,7 +26,7 @@ record ChaosRound(
   /**
    * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
    * replaces all JVMs. With the preset or {@code unreachableAfter}, the second loses the master's
-   * host.
+   * host. With {@code recommended}, the third freezes the master until it is replaced.
    */
   static ChaosRound draw(int number, Random random, boolean partitions) {
     boolean snapshot = random.nextInt(4) == 0;
@@ -38,6 +38,9 @@ record ChaosRound(
         ChaosApplication.PRESET || !ChaosApplication.UNREACHABLE_AFTER.isEmpty();
     if (number % 10 == 2 && partitions && detectsLostHosts) {
       return new ChaosRound(List.of(ChaosFault.ISOLATE_MASTER), 0, 0, true, snapshot);
+    }
+    if (number % 10 == 3 && ChaosApplication.RECOMMENDED) {
+      return new ChaosRound(List.of(ChaosFault.FREEZE_MASTER), 0, 0, true, snapshot);
     }
     List<ChaosFault> possible =
         Stream.of(ChaosFault.values()).filter(f -> partitions || !f.has(Trait.PARTITION)).toList();

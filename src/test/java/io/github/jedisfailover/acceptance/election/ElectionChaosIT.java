@@ -38,14 +38,16 @@ import redis.clients.jedis.exceptions.JedisException;
  * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
  * server of embedded-redis. Partitions are left out unless the test has root and iptables.
  *
- * <p>The clients use the preset {@code standard} with a {@code downAfter} of 10 s, and send two
- * thirds of the {@code RPUSH} and {@code INCR} commands in scripts. With {@code
- * -Dchaos.preset=false}, they send no scripts, and {@code downAfter} is 1 s. {@code
+ * <p>The clients use the preset {@code recommended}, and send two thirds of the {@code RPUSH} and
+ * {@code INCR} commands in scripts. To shorten the rounds, {@code downAfter} is 10 s and {@code
+ * hungAfter} 6 s. {@code -Dchaos.preset=standard} selects that preset, without {@code hungAfter}.
+ * With {@code -Dchaos.preset=none}, they send no scripts, and {@code downAfter} is 1 s. {@code
  * -Dchaos.unreachableAfter=3s} replaces the preset with that setting, and keeps the 10 s.
  *
- * <p>The clients also use {@code retryWrites}, so a run of 30 rounds must retry a write. {@code
- * -Dchaos.retryWrites=false} removes that setting. With {@code -Dchaos.durability=async}, writes
- * may be lost, but none may be applied twice or despite a refusal.
+ * <p>With {@code retryWrites}, a run of 30 rounds must retry a write. Only {@code recommended}
+ * enables that setting, and {@code -Dchaos.retryWrites} overrides it. With {@code
+ * -Dchaos.durability=async}, writes may be lost, but none may be applied twice or despite a
+ * refusal.
  */
 @Tag("random")
 @Tag("chaos")

@@ -23,11 +23,10 @@ class DemoIT {
   void showsAFailoverAndFindsNothingWrong() throws Exception {
     assertThat(run("--quick"))
         .contains("first acknowledged write on the new master")
-        .containsSubsequence(
-            "preset: standard", "retry-writes: true", "ELECTED this client as the leader")
+        .containsSubsequence("preset: recommended", "ELECTED this client as the leader")
         .containsPattern("leader +has PROMOTED the replica +\\+promoted-slave")
         .containsPattern("leader +DEMOTES the old master")
-        .doesNotContain("down-after", "voting");
+        .doesNotContain("down-after", "retry-writes", "voting");
   }
 
   @Test

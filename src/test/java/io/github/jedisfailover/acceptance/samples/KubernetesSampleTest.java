@@ -61,7 +61,7 @@ class KubernetesSampleTest {
                     "app/dns.properties:" + environment.get("JDK_JAVA_OPTIONS").split("=")[1]));
     assertThat(environment).containsKey("REDIS_PASSWORD");
     assertThat(settings)
-        .containsEntry("preset", "standard")
+        .containsEntry("preset", "recommended")
         .containsEntry("password", "${REDIS_PASSWORD}");
   }
 

@@ -31,7 +31,8 @@ class RecommendedSettingsTest {
   @Test
   void theClientsAgree() throws IOException {
     assertThat(client("spring-boot/src/main/resources/application.yml"))
-        .contains("  preset: standard", "  retry-writes: true")
+        .contains("  preset: recommended")
+        .noneMatch(line -> line.contains("retry-writes"))
         .isEqualTo(client("compose/app/application.yml"));
   }
 

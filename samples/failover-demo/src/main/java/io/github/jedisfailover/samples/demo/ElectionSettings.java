@@ -10,8 +10,7 @@ final class ElectionSettings {
   /** Returns the properties, except {@code nodes}, in the order in which they are printed. */
   static Map<String, String> of(Options options) {
     Map<String, String> settings = new LinkedHashMap<>();
-    settings.put("preset", "standard");
-    settings.put("retry-writes", "true");
+    settings.put("preset", "recommended");
     if (options.setsDownAfter()) {
       settings.put("down-after", options.downAfterMillis() + "ms");
     }

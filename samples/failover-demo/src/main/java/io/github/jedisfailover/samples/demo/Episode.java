@@ -88,8 +88,8 @@ final class Episode {
     if (options.fault() == Options.Fault.STOP && options.setsDownAfter()) {
       screen.say(
           String.format(
-              "The demo sets down-after to %d ms. By default, a hung master is replaced after %d s.",
-              options.downAfterMillis(), Options.LIBRARY_DOWN_AFTER_MILLIS / 1_000));
+              "The demo sets down-after to %d ms. Without it, the preset replaces a hung master after %d s.",
+              options.downAfterMillis(), Options.PRESET_HUNG_AFTER_SECONDS));
     }
     load.fault();
     timeline.fault(Instant.now());

@@ -13,6 +13,7 @@ package io.github.jedisfailover.samples.demo;
 record Options(
     long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable, boolean election) {
   static final long LIBRARY_DOWN_AFTER_MILLIS = 30_000;
+  static final long PRESET_HUNG_AFTER_SECONDS = 10;
   private static final long SHORT_DOWN_AFTER_MILLIS = 1_000;
 
   static final String USAGE =

@@ -83,8 +83,7 @@ final class Shop {
 
   private RedisFailoverClient connect(RedisFailoverClient.Builder builder) {
     return builder
-        .preset(Preset.STANDARD)
-        .retryWrites(true)
+        .preset(Preset.RECOMMENDED)
         .clientName("guestbook")
         // All that is written here can be written twice without harm.
         .retry(RetryPolicy.DEFAULT.repeating(SideEffect.LAST_WRITE_WINS))

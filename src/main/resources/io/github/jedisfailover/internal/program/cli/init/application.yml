@@ -2,8 +2,7 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  preset: standard
-  retry-writes: true
+  preset: recommended
   user: app
   password: "{{appPassword}}"
   monitor-user: monitor

@@ -2,7 +2,7 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  preset: standard
+  preset: recommended
   monitor-user: monitor
   monitor-password: "{{monitorPassword}}"
 {{?tls}}  tls: true
