@@ -13,7 +13,7 @@ final class HardeningRules {
   private static final long MAX_LAG_SECONDS = 2;
   private static final long NEAR_LIMIT_PERCENT = 80;
 
-  /** Up to this value, {@code downAfter} is the recommended substitute for keep-alive probes. */
+  /** Up to this value, {@code downAfter} detects a lost host about as soon as keep-alive probes. */
   private static final long SHORT_DOWN_AFTER_MILLIS = 5_000;
 
   private HardeningRules() {}
@@ -55,7 +55,7 @@ final class HardeningRules {
         slow ? election.members() : List.of(),
         Rule.UNREACHABLE_AFTER_UNSET,
         "The leader does not use unreachableAfter. If the master's host is lost, writes block until downAfter has passed.",
-        "Set unreachableAfter to 3s in all clients. A network partition of that length then causes a failover too. Behind a proxy, set downAfter to between 2s and 5s instead.");
+        "Set unreachableAfter to 3s in all clients. A network partition of that length then causes a failover too. Behind a proxy, set hungAfter to 10s instead.");
   }
 
   private static Stream<Finding> requirepass(Facts facts) {

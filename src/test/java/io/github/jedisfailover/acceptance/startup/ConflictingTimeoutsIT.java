@@ -1,0 +1,130 @@
+package io.github.jedisfailover.acceptance.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.base.settings.SettingUri;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.RealSentinels;
+import io.github.jedisfailover.testsupport.Waits;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Timeouts that defeat each other cause one warning, and others cause none. */
+@NeedsRedis7("busy-reply-threshold")
+class ConflictingTimeoutsIT {
+  private static final String SCRIPT = "retryWrites can retry an endless script";
+
+  @Test
+  void theMonitorsTimesAreComparedWithTheThreshold() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      setThreshold(group, 5_000);
+      assertThat(warnings(group, "preset=recommended")).isEmpty();
+      assertThat(warnings(group, "preset=standard&downAfter=5s&retryWrites=true"))
+          .singleElement()
+          .asString()
+          .contains(SCRIPT, "downAfter (5000 ms)", "busy-reply-threshold (5000 ms)");
+
+      setThreshold(group, 10_000);
+      assertThat(warnings(group, "preset=recommended&hungAfter=11s")).isEmpty();
+      assertThat(warnings(group, "preset=recommended"))
+          .singleElement()
+          .asString()
+          .contains(SCRIPT, "hungAfter (10000 ms)");
+
+      setThreshold(group, 0);
+      assertThat(warnings(group, "preset=recommended"))
+          .singleElement()
+          .asString()
+          .contains(SCRIPT, "is 0");
+
+      addUserWithoutConfig(group);
+      String users = "&user=app&password=secret&monitorUser=default&monitorPassword=any";
+      assertThat(warnings(group, "preset=recommended" + users)).hasSize(1);
+    }
+  }
+
+  @Test
+  void theSentinelsTimeIsComparedWithCallTimeoutAndTheThreshold() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(1);
+      try (RealSentinels real = RealSentinels.start(servers, group, "", Duration.ofSeconds(10))) {
+        String sentinels = "sentinels=" + text(real.addresses());
+        assertThat(warnings(group, sentinels + "&preset=recommended")).isEmpty();
+        assertThat(warnings(group, sentinels))
+            .singleElement()
+            .asString()
+            .contains("callTimeout (10000 ms)", "down-after-milliseconds (10000)");
+
+        setThreshold(group, 20_000);
+        assertThat(warnings(group, sentinels + "&callTimeout=11s")).isEmpty();
+        assertThat(warnings(group, sentinels + "&preset=recommended"))
+            .singleElement()
+            .asString()
+            .contains(SCRIPT, "the Sentinels' down-after-milliseconds (10000 ms)");
+
+        addUserWithoutConfig(group);
+        assertThat(warnings(group, sentinels + "&preset=recommended&user=app&password=secret"))
+            .isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void votersDoNotWaitForACrashedMasterAndCauseNoWarning() {
+    try (ReplicatedRedis redis = ReplicatedRedis.builder().start()) {
+      String voters =
+          text(redis.monitorAddresses()) + "&callTimeout=500ms&masterName=" + redis.masterName();
+
+      assertThat(warnings(redis.group(), "sentinels=" + voters)).isEmpty();
+      assertThat(warnings(redis.group(), "monitors=" + voters + "&retryWrites=true"))
+          .singleElement()
+          .asString()
+          .contains(SCRIPT, "the monitors' downAfter");
+    }
+  }
+
+  /** Starts a client, and returns its warnings about timeouts once its check has ended. */
+  private static List<String> warnings(RedisGroup group, String query) {
+    String uri = "redis+failover://" + text(List.of(group.addresses())) + "?" + query;
+    try (LogLines log = LogLines.from(Level.DEBUG);
+        RedisFailoverClient client =
+            RedisFailoverClient.builder()
+                .startTimeout(Waits.DEFAULT)
+                .clientName("conflicts")
+                .settings(SettingUri.parse(uri))
+                .build()) {
+      await().until(() -> !log.with("[conflicts] compared the timeouts").isEmpty());
+      assertThat(client.ping()).isEqualTo("PONG");
+      return log.atLeast(Level.WARN).stream()
+          .filter(line -> line.contains(SCRIPT) || line.contains("callTimeout ("))
+          .toList();
+    }
+  }
+
+  private static String text(List<NodeAddress> addresses) {
+    return String.join(",", addresses.stream().map(NodeAddress::toString).toList());
+  }
+
+  private static void addUserWithoutConfig(RedisGroup group) {
+    String[] user = {"SETUSER", "app", "on", ">secret", "~*", "&*", "+@all", "-config"};
+    group.nodes().forEach(node -> node.command("ACL", user));
+  }
+
+  private static void setThreshold(RedisGroup group, int millis) {
+    group
+        .nodes()
+        .forEach(
+            node ->
+                node.command("CONFIG", "SET", "busy-reply-threshold", Integer.toString(millis)));
+  }
+}
