@@ -3,14 +3,15 @@ package io.github.jedisfailover.released;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 
-/** A preset has the same effect in later versions. */
+/** A preset has the same effect in later versions. Only {@code recommended} may be retuned. */
 class ReleasedPresetsTest {
   @Test
   void presetsKeepTheirValues() {
     Facts facts = new Facts();
-    for (Preset preset : Preset.values()) {
+    for (Preset preset : EnumSet.complementOf(EnumSet.of(Preset.RECOMMENDED))) {
       client(facts, preset, FailoverConfig.builder().preset(preset).nodes("a:1").build());
       monitor(facts, preset, MonitorConfig.builder().preset(preset).voters("a:1").build());
     }

@@ -21,8 +21,9 @@ class RetryWritesSettingsTest {
 
   @ParameterizedTest
   @EnumSource
-  void noPresetRetriesWrites(Preset preset) {
-    assertThat(builder.preset(preset).build().retryWrites()).isFalse();
+  void onlyTheRecommendedPresetRetriesWrites(Preset preset) {
+    assertThat(builder.preset(preset).build().retryWrites())
+        .isEqualTo(preset == Preset.RECOMMENDED);
   }
 
   @ParameterizedTest
