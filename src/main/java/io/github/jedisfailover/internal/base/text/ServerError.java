@@ -62,6 +62,9 @@ public enum ServerError {
   public static final String SCRIPT_AT_REPLICA =
       "READONLY Can not run script with write flag on readonly replica";
 
+  /** A master refuses a command, or the first write of a script, with this sentence. */
+  public static final String MISSING_REPLICAS = "NOREPLICAS Not enough good replicas to write";
+
   private static final ServerError[] ALL = values();
 
   private final String words;
@@ -93,6 +96,11 @@ public enum ServerError {
    */
   public static boolean mentionsDemotion(@Nullable String reply) {
     return reply != null && (reply.contains(WRITE_AT_REPLICA) || reply.contains(SCRIPT_AT_REPLICA));
+  }
+
+  /** Returns whether the text contains {@link #MISSING_REPLICAS}, possibly after other words. */
+  public static boolean mentionsMissingReplicas(@Nullable String reply) {
+    return reply != null && reply.contains(MISSING_REPLICAS);
   }
 
   private boolean begins(String reply) {

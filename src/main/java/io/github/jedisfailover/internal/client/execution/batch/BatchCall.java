@@ -26,6 +26,7 @@ import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
+import io.github.jedisfailover.internal.client.routing.BlockingWait;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -289,6 +290,9 @@ final class BatchCall {
     }
     if (!counted) {
       recovery.count(rounds, lane, failure);
+    }
+    if (pending.stream().noneMatch(c -> BlockingWait.blocks(c.command().getArguments()))) {
+      rounds.giveUpAtLastingRefusal(lane, failure);
     }
     if (ledger.pending().length > 0 && !rounds.isExhausted()) {
       boolean anyNode = intent == CommandIntent.ANY_NODE;

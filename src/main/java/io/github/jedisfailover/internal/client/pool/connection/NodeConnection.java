@@ -500,6 +500,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
     if (marker != null) {
       try {
         marker.replied(super.readProtocolWithCheckingBroken());
+        socket.evidence().acceptedWrite();
       } catch (JedisDataException e) {
         marker.replied(e);
       }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.retry.RefusalPeriod;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,7 @@ public final class NodeEvidence {
   private volatile long writesStalledSince; // 0 unless writes have only timed out since then.
   private volatile long writeStalledAt;
   private final Map<ServerError, Long> writeErrorAt = new ConcurrentHashMap<>();
+  private final AtomicReference<@Nullable RefusalPeriod> refusals = new AtomicReference<>();
   private volatile LongConsumer onExpected = now -> {};
 
   private final LongPredicate failedProbe =
@@ -206,6 +208,26 @@ public final class NodeEvidence {
         || kind == ServerError.MISCONF) {
       writeErrorAt.put(kind, clock.nanos());
     }
+    if (ServerError.mentionsMissingReplicas(error.getMessage())) {
+      long now = clock.nanos();
+      refusals.updateAndGet(before -> RefusalPeriod.including(before, now));
+    }
+  }
+
+  /** Returns whether this error continues a refusal of writes that is not worth a retry. */
+  public boolean isLastingRefusal(@Nullable Throwable error) {
+    RefusalPeriod period = refusals.get();
+    return period != null
+        && period.isLasting(clock.nanos())
+        && error instanceof JedisDataException
+        && ServerError.mentionsMissingReplicas(error.getMessage());
+  }
+
+  /** Records that the node has accepted a command that needs {@code min-replicas-to-write}. */
+  public void acceptedWrite() {
+    if (refusals.get() != null) {
+      refusals.set(null);
+    }
   }
 
   /** Returns the errors with which the node has rejected the writes of calls this recently. */
@@ -232,11 +254,16 @@ public final class NodeEvidence {
     }
   }
 
-  /** Records a successful command. Unless writes have timed out, this reads only one field. */
+  /** Records a successful command. Unless writes have failed, this reads only two fields. */
   public void succeeded(CommandArguments command) {
-    // A script with the flag no-writes also runs during a pause.
-    if (writesStalledSince != 0 && isWrite(command) && !CommandTraits.has(command, Trait.SCRIPT)) {
+    // A script that does not write also runs during a pause, and without replicas.
+    if ((writesStalledSince != 0 || refusals.get() != null)
+        && isWrite(command)
+        && !CommandTraits.has(command, Trait.SCRIPT)) {
       endWriteStall();
+      if (!CommandTraits.has(command, Trait.PUBLISHES)) {
+        acceptedWrite();
+      }
     }
   }
 

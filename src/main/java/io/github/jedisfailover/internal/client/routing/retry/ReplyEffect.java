@@ -53,7 +53,7 @@ public enum ReplyEffect {
 
   /** A node that refuses one write of a script refuses all, so none has preceded these errors. */
   private static final List<String> AT_FIRST_WRITE =
-      List.of(ServerError.WRITE_AT_REPLICA, "NOREPLICAS Not enough good replicas to write");
+      List.of(ServerError.WRITE_AT_REPLICA, ServerError.MISSING_REPLICAS);
 
   private static final List<String> BEFORE_SCRIPT =
       List.of(
