@@ -207,6 +207,18 @@ public final class SentinelCore implements MonitorCore {
     }
   }
 
+  /**
+   * Tells an elected monitor how long the master has had its role. Epoch 0 began with no switch.
+   *
+   * @param exact {@code false} if the master may be much older
+   */
+  public void inheritMasterAge(String master, long millis, boolean exact) {
+    Group g = s.groups.get(master);
+    if (g != null && g.configEpoch() > 0 && g.settings.hungAfterMillis() > 0) {
+      g.term().inheritSwitch(s.now - millis, exact);
+    }
+  }
+
   /** Tells an elected monitor which replicas the reads have avoided under its predecessors. */
   public void inheritAvoided(
       String master, Map<NodeAddress, AvoidReason> avoided, Map<NodeAddress, JudgedErrors> judged) {

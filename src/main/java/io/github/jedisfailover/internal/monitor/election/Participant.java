@@ -275,7 +275,11 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
-      leader.inherit(follower::masterSilence, follower.avoided(), follower.judgedErrors());
+      leader.inherit(
+          follower::masterSilence,
+          follower.masterAge(),
+          follower.avoided(),
+          follower.judgedErrors());
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;

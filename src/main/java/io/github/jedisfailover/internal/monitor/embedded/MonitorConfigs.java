@@ -31,6 +31,7 @@ public final class MonitorConfigs {
         .with(
             MasterOption.UNREACHABLE_AFTER,
             config.unreachableAfter().orElse(Duration.ZERO).toMillis())
+        .with(MasterOption.HUNG_AFTER, config.hungAfter().orElse(Duration.ZERO).toMillis())
         .withRenamed(config.renamedCommands());
   }
 

@@ -56,7 +56,14 @@ public record FailureTable(
     UNREACHABLE,
     /** The master has sent no valid reply for {@code downAfter}. */
     HUNG,
-    WAIT
+    /** The master has sent no reply at all for {@code hungAfter}. */
+    HUNG_EARLY,
+    WAIT;
+
+    /** Whether the master is replaced before {@code downAfter} without any sign of an exit. */
+    public boolean isEarlyTimeout() {
+      return this == UNREACHABLE || this == HUNG_EARLY;
+    }
   }
 
   /** What the master's {@code BUSY} replies show. */
@@ -80,6 +87,7 @@ public record FailureTable(
    * @param refusingMillis how long a reply has been due, if all dials in that time and the last two
    *     attempts to connect were refused; otherwise 0
    * @param unansweredMillis how long a valid reply has been due
+   * @param hungMillis the silence that {@link HangRule} counts
    * @param lifelessMillis the time since the last reply of any kind, handshake or close
    * @param failedDials the number of failed dials in that time
    */
@@ -91,6 +99,7 @@ public record FailureTable(
       IdleConnection idle,
       long refusingMillis,
       long unansweredMillis,
+      long hungMillis,
       long lifelessMillis,
       int failedDials,
       Script script) {}
@@ -172,8 +181,8 @@ public record FailureTable(
     if (isAlive()) {
       return Verdict.ALIVE;
     }
-    if (isUnreachable() && !isSilent() && replicas.areUnlinked() && !replicas.links().isEmpty()) {
-      return Verdict.UNREACHABLE;
+    if (isTimedOutEarly() && !isSilent() && replicas.areUnlinked() && !replicas.links().isEmpty()) {
+      return isUnreachable() ? Verdict.UNREACHABLE : Verdict.HUNG_EARLY;
     }
     boolean confirmed = !elected || runsScript() || replicas.areUnlinked();
     return isSilent() && confirmed ? Verdict.HUNG : Verdict.WAIT;
@@ -248,19 +257,32 @@ public record FailureTable(
         && master.failedDials() >= UNREACHABLE_DIALS;
   }
 
+  private boolean watchesHang() {
+    return elected && master.hungMillis() > 0 && !runsScript() && !master.rejects();
+  }
+
+  /** This needs no sign from TCP, which a proxy would hide. */
+  private boolean hangs() {
+    return watchesHang() && master.hungMillis() >= settings.hungAfterMillis();
+  }
+
+  private boolean isTimedOutEarly() {
+    return isUnreachable() || hangs();
+  }
+
   /** A quorum of voters replaces a master that only the replicas reach, as Sentinels do. */
   private boolean isAlive() {
     return elected
         && !runsScript()
-        && (isSilent() || isUnreachable())
+        && (isSilent() || isTimedOutEarly())
         && (master.rejects() || replicas.heardMillis() <= limitMillis());
   }
 
   /** The timeout that applies to the master at the moment. */
   public long limitMillis() {
-    return Math.min(
-        settings.downAfterMillis(),
-        isUnreachable() ? settings.unreachableAfterMillis() : Long.MAX_VALUE);
+    long unreachable = isUnreachable() ? settings.unreachableAfterMillis() : Long.MAX_VALUE;
+    long hung = hangs() ? settings.hungAfterMillis() : Long.MAX_VALUE;
+    return Math.min(settings.downAfterMillis(), Math.min(unreachable, hung));
   }
 
   /** Whether the monitor tries TCP handshakes with the master. */
@@ -282,7 +304,7 @@ public record FailureTable(
    */
   public boolean needsReconnects() {
     return elected
-        && (isSilent() || isUnreachable() || hasStoppedListening())
+        && (isSilent() || isTimedOutEarly() || hasStoppedListening())
         && !isAlive()
         && !runsScript()
         && !replicas.links().contains(Link.PENDING);
@@ -303,6 +325,9 @@ public record FailureTable(
         watchesKernel()
             && Math.min(master.lifelessMillis(), heardMillis)
                 >= settings.unreachableAfterMillis() - lease;
-    return elected && !master.rejects() && (hung || unreachable);
+    boolean hungEarly =
+        watchesHang()
+            && Math.min(master.hungMillis(), heardMillis) >= settings.hungAfterMillis() - lease;
+    return elected && !master.rejects() && (hung || unreachable || hungEarly);
   }
 }

@@ -53,8 +53,8 @@ public record MasterTable(
     /** Row 3: the master is down. */
     DOWN,
     /**
-     * Row 4: the master has exited or is unreachable, and the best candidate is in sync. With node
-     * election, a new process that loads its data shows the exit too.
+     * Row 4: the master has exited, is unreachable or hangs, and the best candidate is in sync.
+     * With node election, a new process that loads its data shows the exit too.
      */
     EXITED,
     /** Row 5: the restarted master may have been in use for a long time. */
@@ -102,7 +102,7 @@ public record MasterTable(
    *
    * @param answers whether its last INFO describes the process that answers now
    * @param down whether it is silent, loads for too long, or cannot save
-   * @param exited whether {@link FailureTable} has found it exited or unreachable
+   * @param exited whether {@link FailureTable} has found it exited, unreachable or hung
    * @param restarting whether it may be restarting, and {@code restartGrace} has not ended
    * @param awaitsLoading whether a new process may load its data although a replica is in sync
    * @param held whether a leader has detached replicas from it and has kept the clients away since

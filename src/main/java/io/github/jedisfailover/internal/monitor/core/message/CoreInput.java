@@ -114,6 +114,11 @@ public sealed interface CoreInput {
     public LinkDown(Target target, String reason) {
       this(target, reason, Sign.NONE);
     }
+
+    /** Whether the server has replied to the first commands of the connection. */
+    public boolean followsErrorReply() {
+      return sign == Sign.REJECTED || sign == Sign.BUSY || reason.contains("LOADING ");
+    }
   }
 
   /** The idle connection to a node has opened or ended. */

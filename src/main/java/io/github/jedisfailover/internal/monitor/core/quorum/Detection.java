@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
-import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction.CalledDown.Evidence;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -129,7 +128,7 @@ public final class Detection {
 
   private static Evidence evidence(MasterTerm term) {
     if (term.isGone()) {
-      return term.goneBy() == FailureTable.Verdict.UNREACHABLE ? Evidence.SILENT : Evidence.ENDED;
+      return term.goneBy().isEarlyTimeout() ? Evidence.SILENT : Evidence.ENDED;
     }
     return term.isSilent() ? Evidence.SILENT : Evidence.UNFIT;
   }

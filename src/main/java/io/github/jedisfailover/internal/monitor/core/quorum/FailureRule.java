@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.quorum;
 
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable.Verdict;
+import io.github.jedisfailover.internal.monitor.core.decision.HangRule;
 import io.github.jedisfailover.internal.monitor.core.decision.ScriptSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
@@ -33,7 +34,8 @@ public final class FailureRule {
     long unanswered = m.link.silence(s.now);
     if (s.departures.patience()) {
       // All clients reconnect to a new master at once, so it gets a second downAfter.
-      unanswered = Math.min(unanswered, s.now - g.term().switchedAt - g.settings.downAfterMillis());
+      unanswered =
+          Math.min(unanswered, s.now - g.term().patientSince() - g.settings.downAfterMillis());
     }
     // A crash closes the listening socket at once. A load balancer drops a busy server later.
     boolean listenedWhileSilent =
@@ -50,11 +52,24 @@ public final class FailureRule {
             host.idle(),
             refusing ? m.link.silence(s.now) : 0,
             unanswered,
+            hungMillis(s, g),
             s.now - host.aliveAt(),
             host.failedDials(),
             script(s, g));
     return new FailureTable(
         g.settings, s.departures, s.elected, master, FailureTable.Replicas.NOT_ASKED);
+  }
+
+  /** In a pause, the replicas keep their links, so that they can still show an exit. */
+  private static long hungMillis(CoreState s, Group g) {
+    LinkHealth link = g.master().link;
+    HangRule rule =
+        new HangRule(
+            link.silence(s.now),
+            s.now - link.lastError(),
+            s.now - link.watchedSince,
+            s.now - g.term().newSince());
+    return s.paused ? 0 : rule.countedMillis(g.settings);
   }
 
   /**
@@ -153,17 +168,20 @@ public final class FailureRule {
 
   /** Unless its exit is certain, the master may still serve clients that hold a lease. */
   private void apply(Group g, Verdict verdict) {
-    boolean presumed = verdict == Verdict.PROBABLY_EXITED || verdict == Verdict.UNREACHABLE;
+    boolean presumed = verdict == Verdict.PROBABLY_EXITED || verdict.isEarlyTimeout();
     if (verdict != Verdict.EXITED && !(presumed && g.suspicion.leasesExpired)) {
       return;
     }
     LinkHealth link = g.master().link;
     long since = presumed ? link.lastPong() : exitedSince(g);
-    if (link.host.isInherited()) {
+    if (verdict == Verdict.HUNG_EARLY) {
+      // The master may have served clients long after its replicas lost their links.
+      since = Math.min(since, s.now - hungMillis(s, g));
+    } else if (link.host.isInherited()) {
       since = Math.min(since, ReplicaInquiry.goneSince(g).orElse(since));
     }
     g.term().markGone(verdict, since);
-    if (verdict != Verdict.UNREACHABLE) {
+    if (!verdict.isEarlyTimeout()) {
       g.term().expectRestart(link.host.isInherited() ? since : exitedSince(g));
     }
   }

@@ -27,6 +27,9 @@ public final class MasterDownReason {
     } else if (g.term().goneBy() == FailureTable.Verdict.UNREACHABLE) {
       why = "is unreachable";
       details.add("its host has not answered for unreachableAfter, and no replica reaches it");
+    } else if (g.term().goneBy() == FailureTable.Verdict.HUNG_EARLY) {
+      why = "is hung";
+      details.add("it has not replied for hungAfter, and no replica reaches it");
     } else if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
       why = "does not answer";
       details.add(m.link.up() ? "" : m.link.lostBy());

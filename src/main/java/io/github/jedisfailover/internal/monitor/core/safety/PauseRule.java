@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.safety;
 
-import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Decision;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
@@ -44,7 +43,7 @@ public final class PauseRule {
   }
 
   static Decision apply(Group g, Decision decision, Supplier<MasterTable> table) {
-    if (g.term().isGone() && g.term().goneBy() != FailureTable.Verdict.UNREACHABLE) {
+    if (g.term().isGone() && !g.term().goneBy().isEarlyTimeout()) {
       // A replica could otherwise copy an empty successor before the leader has seen it.
       return new Decision(decision.row(), decision.node(), replicasOfMaster(g));
     } else if (!keepsMaster(g, decision)) {

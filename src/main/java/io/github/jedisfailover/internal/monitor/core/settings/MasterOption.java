@@ -43,7 +43,9 @@ public enum MasterOption {
    * How long the master's kernel may be silent with node election; 0 if only {@code downAfter}
    * applies.
    */
-  UNREACHABLE_AFTER("unreachable-after", Kind.TIME_OR_OFF, 0, Place.NOWHERE);
+  UNREACHABLE_AFTER("unreachable-after", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+  /** How long the master may be silent with node election if a replica was in sync; 0 if off. */
+  HUNG_AFTER("hung-after", Kind.TIME_OR_OFF, 0, Place.NOWHERE);
 
   /**
    * The type of an option's value and, for a number, the range that {@code SENTINEL SET} accepts.

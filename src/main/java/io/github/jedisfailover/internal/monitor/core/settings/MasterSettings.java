@@ -62,6 +62,11 @@ public record MasterSettings(
     return number(MasterOption.UNREACHABLE_AFTER);
   }
 
+  /** Returns 0 if the setting is off. */
+  public long hungAfterMillis() {
+    return number(MasterOption.HUNG_AFTER);
+  }
+
   /** How long a client's lease lasts with node election. A failover may have to wait that long. */
   public long leaseMillis() {
     return leaseMillis(downAfterMillis());

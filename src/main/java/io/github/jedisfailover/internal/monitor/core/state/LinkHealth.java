@@ -19,16 +19,19 @@ public final class LinkHealth {
   private long lastPing = NEVER;
   private long lastPong;
   private long lastAvail;
+  private long lastError = NEVER;
   private String lostBy = "";
   private boolean lost;
   private boolean refusesLogin;
   private boolean unresponsive;
   private long refusesWritesSince = NEVER;
 
+  public final long watchedSince;
   public final HostSigns host;
   public final ScriptSigns script = new ScriptSigns();
 
   LinkHealth(long now) {
+    watchedSince = now;
     host = new HostSigns(now);
     lostAt = now;
     reset(now);
@@ -133,7 +136,18 @@ public final class LinkHealth {
       pingUnsent = false;
       pingQueuedMillis = 0;
       script.reset();
+    } else {
+      repliedError(now);
     }
+  }
+
+  /** An error is no valid reply, but shows that the server's event loop runs. */
+  public void repliedError(long now) {
+    lastError = now;
+  }
+
+  public long lastError() {
+    return lastError;
   }
 
   /** The script has also blocked the request before the PING, so that wait counts as silence. */

@@ -21,6 +21,8 @@ public final class MasterTerm {
   public final String replacedFor;
 
   private MasterTable.Decision decision = MasterTable.Decision.of(MasterTable.Row.UNDECIDED);
+  private long patientSince;
+  private long newSince;
   private long decidedAt;
   private long changedAt;
   private boolean failed;
@@ -45,6 +47,8 @@ public final class MasterTerm {
   MasterTerm(long switchedAt, String replacedFor, long now) {
     this.switchedAt = switchedAt;
     this.replacedFor = replacedFor;
+    this.patientSince = switchedAt;
+    this.newSince = switchedAt;
     this.decidedAt = now;
     this.changedAt = now;
   }
@@ -53,7 +57,29 @@ public final class MasterTerm {
   public MasterTerm afterReset(long now) {
     MasterTerm next = new MasterTerm(switchedAt, replacedFor, now);
     next.awaitConfirmation(guessed, unconfirmedSince);
+    next.patientSince = patientSince;
+    next.newSince = newSince;
     return next;
+  }
+
+  /** When the switch to this master happened, also if an earlier leader has made it. */
+  public long patientSince() {
+    return patientSince;
+  }
+
+  /** The latest time at which the switch to this master may have happened. */
+  public long newSince() {
+    return newSince;
+  }
+
+  /**
+   * Notes that an earlier leader has switched to this master.
+   *
+   * @param exact {@code false} if the switch may have happened long before this time
+   */
+  public void inheritSwitch(long time, boolean exact) {
+    newSince = time;
+    patientSince = exact ? time : patientSince;
   }
 
   /** The last result of {@link MasterTable}. */
@@ -136,7 +162,7 @@ public final class MasterTerm {
     return goneBy;
   }
 
-  /** Whether the master has exited, or is unreachable and no client has a lease for it. */
+  /** Whether the master has exited, or has timed out early and no client has a lease for it. */
   public boolean isGone() {
     return exitedSince != NEVER;
   }

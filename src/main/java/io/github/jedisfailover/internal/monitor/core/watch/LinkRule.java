@@ -62,6 +62,9 @@ public final class LinkRule {
       }
       link.host.disconnected(in.sign(), s.now);
       link.disconnected(s.now, in.reason());
+      if (in.followsErrorReply()) {
+        link.repliedError(s.now);
+      }
     } else if (input instanceof CoreInput.IdleChanged in) {
       link.host.idle(in.state());
       if (in.state() == IdleConnection.CLOSED && !link.up()) {

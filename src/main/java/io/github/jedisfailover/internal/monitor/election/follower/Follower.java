@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.MasterAge;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.managers.ManagerCheck;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
@@ -67,6 +68,7 @@ public final class Follower {
   private final HeartbeatSubscriptions subscriptions;
   private final LeasePoll lease;
   private final MasterSilence silence = new MasterSilence();
+  private final MasterAge age = new MasterAge();
   private final SurveyAvoidance avoidance = new SurveyAvoidance();
   private final Context context;
   private final NodeAccess access;
@@ -125,6 +127,10 @@ public final class Follower {
   /** For how many milliseconds this record's master has not answered the leaders. */
   public long masterSilence(ElectionRecord record) {
     return silence.millis(record, context.now());
+  }
+
+  public MasterAge masterAge() {
+    return age;
   }
 
   /** The replicas that reads avoid, by their recorded addresses. */
@@ -279,6 +285,7 @@ public final class Follower {
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now());
+    age.note(heartbeat.record().group().configEpoch(), context.now());
     access
         .settingsWarning(heartbeat, context.now())
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));

@@ -47,6 +47,7 @@ final class SettingsWarning {
   private static Map<String, String> withUnset(Map<String, String> settings) {
     Map<String, String> all = new TreeMap<>(settings);
     all.putIfAbsent(AnnouncedSettings.UNREACHABLE_AFTER, "unset");
+    all.putIfAbsent(AnnouncedSettings.HUNG_AFTER, "unset");
     return all;
   }
 }

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.MasterAge;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
@@ -115,9 +116,12 @@ public final class Leader implements LeaderLinks.Listener {
   /** Must be called before the first {@link #advance()}. */
   public void inherit(
       ToLongFunction<ElectionRecord> masterSilence,
+      MasterAge age,
       Map<NodeAddress, AvoidReason> avoided,
       Map<NodeAddress, JudgedErrors> judged) {
     inbox.add(() -> core.inheritAvoided(name, avoided, judged));
+    age.note(commits.latest().group().configEpoch(), context.now());
+    inbox.add(() -> core.inheritMasterAge(name, age.millis(context.now()), age.sawChange()));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {
       inbox.add(() -> core.inheritMasterSilence(name, millis));

@@ -14,9 +14,13 @@ import org.jspecify.annotations.NullMarked;
 public final class AnnouncedSettings {
   public static final String DOWN_AFTER = "downAfter";
   public static final String UNREACHABLE_AFTER = "unreachableAfter";
+  public static final String HUNG_AFTER = "hungAfter";
 
   private static final Set<String> NAMES =
-      of(new MasterSettings("", 1).with(MasterOption.UNREACHABLE_AFTER, 1)).keySet();
+      of(new MasterSettings("", 1)
+              .with(MasterOption.UNREACHABLE_AFTER, 1)
+              .with(MasterOption.HUNG_AFTER, 1))
+          .keySet();
 
   private AnnouncedSettings() {}
 
@@ -26,6 +30,9 @@ public final class AnnouncedSettings {
     values.put(DOWN_AFTER, time(settings.downAfterMillis()));
     if (settings.unreachableAfterMillis() > 0) {
       values.put(UNREACHABLE_AFTER, time(settings.unreachableAfterMillis()));
+    }
+    if (settings.hungAfterMillis() > 0) {
+      values.put(HUNG_AFTER, time(settings.hungAfterMillis()));
     }
     values.put("failoverTimeout", time(settings.failoverTimeoutMillis()));
     values.put("parallelSyncs", Integer.toString(settings.parallelSyncs()));

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FailureTableTest {
   private static final MasterSettings SETTINGS =
-      new MasterSettings("orders", 1).with(MasterOption.UNREACHABLE_AFTER, 3_000);
+      new MasterSettings("orders", 1)
+          .with(MasterOption.UNREACHABLE_AFTER, 3_000)
+          .with(MasterOption.HUNG_AFTER, 10_000);
 
   @ParameterizedTest
   @CsvSource(
@@ -60,6 +62,19 @@ class FailureTableTest {
           script            | OPEN    | 30001  | 0     | QUIET         | HUNG            | HUNG
           script heard      | OPEN    | 30001  | 0     | SYNCING       | HUNG            | HUNG
           killing           | OPEN    | 30001  | 0     | DOWN          | WAIT            | WAIT
+          hangs             | OPEN    | 9999   | 0     | CUT           | WAIT            | WAIT
+          hangs             | OPEN    | 10000  | 0     | CUT OVERDUE   | HUNG_EARLY      | WAIT
+          hangs             | UNKNOWN | 10000  | 0     | DOWN          | HUNG_EARLY      | WAIT
+          hangs closed      | CLOSED  | 10000  | 0     | CUT           | HUNG_EARLY      | WAIT
+          hangs refuses     | CLOSED  | 10000  | 30    | CUT           | UNREACHABLE     | WAIT
+          hangs refuses     | UNKNOWN | 10000  | 30    | CUT           | HUNG_EARLY      | WAIT
+          hangs             | OPEN    | 10000  | 0     | CUT QUIET     | WAIT            | WAIT
+          hangs             | OPEN    | 10000  | 0     | OVERDUE       | WAIT            | WAIT
+          hangs heard       | OPEN    | 10000  | 0     | CUT           | ALIVE           | WAIT
+          hangs rejects     | OPEN    | 10000  | 0     | CUT           | WAIT            | WAIT
+          hangs script      | OPEN    | 10000  | 0     | CUT           | WAIT            | WAIT
+          hangs killing     | OPEN    | 10000  | 0     | CUT           | WAIT            | WAIT
+          hangs             | OPEN    | 30001  | 0     | CUT           | HUNG            | HUNG
           """)
   void theFirstMatchingRowApplies(
       String signs,
@@ -78,6 +93,7 @@ class FailureTableTest {
             idle,
             signs.contains("deaf") ? millis : 0,
             millis,
+            signs.contains("hangs") ? millis : 0,
             millis,
             dials,
             signs.contains("killing")
@@ -109,7 +125,17 @@ class FailureTableTest {
   private static FailureTable.Verdict atShutdown(MasterSettings settings, Departures departures) {
     FailureTable.Master master =
         new FailureTable.Master(
-            true, false, false, false, IdleConnection.OPEN, 0, 0, 0, 0, FailureTable.Script.NONE);
+            true,
+            false,
+            false,
+            false,
+            IdleConnection.OPEN,
+            0,
+            0,
+            0,
+            0,
+            0,
+            FailureTable.Script.NONE);
     return new FailureTable(
             settings, departures, false, master, new FailureTable.Replicas(Set.of(), 0, true))
         .verdict();

@@ -47,6 +47,19 @@ class SettingsWarningTest {
   }
 
   @Test
+  void hungAfterIsReportedWhicheverSideLacksIt() {
+    MasterSettings set = OWN.with(MasterOption.HUNG_AFTER, 10_000);
+    SettingsWarning reverse = new SettingsWarning(set);
+
+    assertThat(warning.check(AnnouncedSettings.of(set), 0)).isEmpty();
+    assertThat(warning.check(AnnouncedSettings.of(set), BRIEF).orElseThrow())
+        .contains("client (hungAfter=unset)", "leader (hungAfter=10s)");
+    assertThat(reverse.check(AnnouncedSettings.of(OWN), 0)).isEmpty();
+    assertThat(reverse.check(AnnouncedSettings.of(OWN), BRIEF).orElseThrow())
+        .contains("client (hungAfter=10s)", "leader (hungAfter=unset)");
+  }
+
+  @Test
   void aLeaderThatAnnouncesNothingIsNotReported() {
     assertThat(warning.check(Map.of(), 0)).isEmpty();
     assertThat(warning.check(Map.of(), BRIEF)).isEmpty();

@@ -164,6 +164,18 @@ final class ElectionFaults {
     }
   }
 
+  /**
+   * Stops the master, and returns near {@code hungAfter}, so that the next fault meets the verdict.
+   */
+  void hangMaster() {
+    SimNode node = world.master();
+    if (node != null && node.alive) {
+      node.stoppedUntil = clock.now + world.hungAfter + clock.between(-1_000, 5_000);
+      world.log("%s hangs until %d", node, node.stoppedUntil);
+      clock.run(world.hungAfter + clock.between(-2_500, 2_000));
+    }
+  }
+
   /** These faults outlast {@code unreachableAfter}, or resemble one that does. */
   private void injectAtHost(SimNode node) {
     long until = clock.now + clock.between(2_000, 8_000);

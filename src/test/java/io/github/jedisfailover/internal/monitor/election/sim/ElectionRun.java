@@ -13,6 +13,9 @@ final class ElectionRun implements RandomRun {
   /** A third of the runs have {@code unreachableAfter}, and a longer {@code downAfter}. */
   private static final int UNREACHABLE_AFTER = 3_000;
 
+  /** Four of 13 runs have {@code hungAfter}, and a {@code downAfter} that is twice as long. */
+  private static final int HUNG_AFTER = 6_000;
+
   /**
    * The steps of a slow client take up to this part of a lease. With steps as long as the lease, it
    * could never obtain one.
@@ -43,9 +46,12 @@ final class ElectionRun implements RandomRun {
       setup = setup.with(clock.oneIn(2) ? Setup.Naming.WITHOUT_ROLE : Setup.Naming.REPLICA_OF_NAME);
     }
     boolean watchesKernel = seed % 3 == 2;
-    world =
-        new ElectionWorld(
-            clock, watchesKernel ? setup.withDownAfter(2 * UNREACHABLE_AFTER) : setup, story);
+    boolean watchesHangs = seed % 13 >= 2 && seed % 13 <= 5;
+    if (watchesHangs || watchesKernel) {
+      setup = setup.withDownAfter(2 * (watchesHangs ? HUNG_AFTER : UNREACHABLE_AFTER));
+    }
+    world = new ElectionWorld(clock, setup, story);
+    world.hungAfter = watchesHangs ? HUNG_AFTER : 0;
     world.unreachableAfter = watchesKernel ? UNREACHABLE_AFTER : 0;
     world.promotesUncertain = seed % 5 == 1 && OrdinaryCrashes.survivesRestartOfAll(setup);
     faults = new ElectionFaults(world);
@@ -79,6 +85,8 @@ final class ElectionRun implements RandomRun {
       new Ending(world, faults.crashed).awaitHealth();
       if (clock.oneIn(100)) {
         loseMemberForLong();
+      } else if (world.hungAfter > 0 && world.slowMillis == 0 && clock.oneIn(2)) {
+        new Hangs(world, faults).play();
       } else if (world.setup.copies() > 0 && clock.oneIn(16)) {
         new Rejoining(world, faults).play();
       } else if (clock.oneIn(10) && world.slowMillis == 0) {
@@ -97,6 +105,9 @@ final class ElectionRun implements RandomRun {
         clock.run(clock.between(0, 1_500));
       }
       faults.rewriteSome();
+      if (world.hungAfter > 0 && clock.oneIn(3)) {
+        faults.hangMaster();
+      }
       faults.injectOne();
       clock.run(
           clock.between(

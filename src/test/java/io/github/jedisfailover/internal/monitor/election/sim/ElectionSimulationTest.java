@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
- * {@link FenceCheck}, {@link WriteCheck}, {@link IdentityCheck} and {@link Ending} state what must
- * hold. A failure prints the events of its run, and {@code -Dsimulation.first=SEED
- * -Dsimulation.seeds=1} replays it.
+ * {@link FenceCheck}, {@link WriteCheck}, {@link IdentityCheck}, {@link HangCheck} and {@link
+ * Ending} state what must hold. A failure prints the events of its run, and {@code
+ * -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class ElectionSimulationTest {
   private static final long ENOUGH_FOR_TOTALS = 25;
@@ -213,6 +213,7 @@ class ElectionSimulationTest {
     assertThat(sums.get(Tally.JOBS)).isGreaterThanOrEqualTo(seeds / 10);
     assertThat(sums.get(Tally.PAUSES)).isGreaterThanOrEqualTo(seeds / 10);
     assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(seeds / 200);
+    assertThat(sums.get(Tally.HUNG_MASTERS)).isGreaterThanOrEqualTo(seeds / 25);
     assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(seeds / 200);
     assertCapped(sums, CAPS, seeds);
   }

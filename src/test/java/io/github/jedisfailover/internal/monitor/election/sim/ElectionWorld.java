@@ -33,6 +33,7 @@ final class ElectionWorld {
   final AbandonedNodes abandoned = new AbandonedNodes();
   final FenceCheck fence = new FenceCheck(this);
   final WriteCheck writes = new WriteCheck(this);
+  final HangCheck hangs = new HangCheck(this);
   final SimDns dns = new SimDns();
   final IdentityCheck identities = new IdentityCheck(this);
   final RouteCheck routes = new RouteCheck(this);
@@ -63,6 +64,9 @@ final class ElectionWorld {
 
   /** The setting of the clients that start from now on; 0 if it is off. */
   int unreachableAfter;
+
+  /** The setting of the clients that start from now on; 0 if it is off. */
+  int hungAfter;
 
   /** Whether the clients that start from now on have {@code whenUncertain: promote}. */
   boolean promotesUncertain;

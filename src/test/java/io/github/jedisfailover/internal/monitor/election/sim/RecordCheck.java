@@ -306,6 +306,7 @@ final class RecordCheck {
     }
     if (before != null && !before.master().equals(record.master())) {
       world.count(Tally.FAILOVERS, 1);
+      world.hangs.promoted(world.node(record.master()));
     }
     if (before != null && !before.members().current().equals(record.members().current())) {
       world.count(Tally.MEMBER_CHANGES, 1);

@@ -37,6 +37,7 @@ final class SimClient extends Host {
   final boolean mayLead;
   final int copies;
   final int unreachableAfter;
+  final int hungAfter;
   final SimResolver resolver;
   final Tunnels tunnels;
 
@@ -99,6 +100,7 @@ final class SimClient extends Host {
     mayLead = world.mayLead;
     tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
+    hungAfter = world.hungAfter;
     slowMillis = world.slowMillis;
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
@@ -107,7 +109,8 @@ final class SimClient extends Host {
                 .setup
                 .settings(copies, world.downAfter)
                 .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
-                .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
+                .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter)
+                .with(MasterOption.HUNG_AFTER, hungAfter),
             mayLead,
             Departures.ALL,
             clock.random.split()::nextLong,
@@ -326,6 +329,12 @@ final class SimClient extends Host {
               .map(view -> tunnels.reach(world, view.address()))
               .orElse(null);
       process = topology.process();
+      // While a master is reachable, the trouble is the reason for the last failover.
+      boolean down = topology.snapshot().master().filter(view -> !view.reachable()).isPresent();
+      boolean hung = topology.trouble().startsWith("is hung") && !trouble.startsWith("is hung");
+      if (status.leads() && master != null && down && hung) {
+        world.hangs.calledHung(this, master);
+      }
       trouble = topology.trouble();
       readableReplicas =
           topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();

@@ -141,7 +141,12 @@ final class SimLink {
           world.fence.look(node, leaderTerm);
           return question.get();
         },
-        answer -> finish(fromNode(answer)));
+        answer -> {
+          if (answer instanceof CoreInput.Pong) {
+            world.hangs.answered(client, node);
+          }
+          finish(fromNode(answer));
+        });
   }
 
   /** Runs at the node. Returns whether it has accepted the order. */

@@ -19,6 +19,8 @@ enum Tally {
   SECOND_GROUPS,
   FAILOVERS,
   UNREACHABLE_MASTERS,
+  /** Masters that a leader has given up after {@code hungAfter}. */
+  HUNG_MASTERS,
   SHUTDOWN_SWITCHOVERS,
   MEMBER_CHANGES,
   /** Member changes that left fewer members. */
