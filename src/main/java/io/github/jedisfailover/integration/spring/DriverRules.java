@@ -14,6 +14,7 @@ import org.springframework.data.redis.connection.RedisGeoCommands.GeoCommandArgs
 import org.springframework.data.redis.connection.RedisGeoCommands.GeoRadiusCommandArgs.Flag;
 import org.springframework.data.redis.connection.RedisStreamCommands;
 import org.springframework.data.redis.connection.ReturnType;
+import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
@@ -38,8 +39,10 @@ record DriverRules(
     return switch (method.getName()) {
       case "eval", "evalSha" -> script();
       case "geoSearch", "geoSearchStore" -> geoSearch();
-      case "scan", "hScan", "sScan", "zScan" ->
-          TranslatingCursor.open(this::withIntCounts, connection);
+      case "keys" -> keys();
+      case "scan" -> TranslatingCursor.open(this::withIntCounts, connection, !namesMarkers());
+      case "hScan", "sScan", "zScan" ->
+          TranslatingCursor.open(this::withIntCounts, connection, false);
       case "lPop", "rPop", "sPop", "sRandMember", "zPopMin", "zPopMax", "xPending" ->
           listed(this::withIntCounts);
       case "xRange", "xRevRange" -> listed(this::original);
@@ -64,6 +67,23 @@ record DriverRules(
       arguments[i] = LargeCounts.limited(arguments[i]);
     }
     return original();
+  }
+
+  private @Nullable Object keys() {
+    Object keys = original();
+    if (namesMarkers()) {
+      return keys;
+    }
+    if (connection.defersReplies()) {
+      QueuedResults.convertLast(connection, true, spring -> MarkerNames::omitFrom);
+    }
+    return MarkerNames.omitFrom(keys);
+  }
+
+  private boolean namesMarkers() {
+    Object last = arguments[arguments.length - 1];
+    return MarkerNames.areNamedBy(
+        last instanceof ScanOptions options ? options.getBytePattern() : (byte[]) last);
   }
 
   private @Nullable Object script() {

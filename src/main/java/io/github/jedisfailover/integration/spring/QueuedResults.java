@@ -38,8 +38,16 @@ final class QueuedResults {
    * @param change receives Spring's conversion for the last queued command, and returns its
    *     replacement
    */
-  @SuppressWarnings("unchecked") // The list contains the type that the constructor creates.
   static void convertLast(CorrectedConnection connection, Function<Conversion, Conversion> change) {
+    convertLast(connection, connection.convertsResults(), change);
+  }
+
+  /**
+   * @param converts whether the conversion applies, whatever the connection's setting is
+   */
+  @SuppressWarnings("unchecked") // The list contains the type that the constructor creates.
+  static void convertLast(
+      CorrectedConnection connection, boolean converts, Function<Conversion, Conversion> change) {
     Field field = connection.isQueueing() ? TRANSACTION : PIPELINE;
     if (field == null
         || CONSTRUCTOR == null
@@ -53,11 +61,7 @@ final class QueuedResults {
         .set(
             position,
             BeanUtils.instantiateClass(
-                CONSTRUCTOR,
-                last.getResultHolder(),
-                adapter,
-                connection.convertsResults(),
-                adapter));
+                CONSTRUCTOR, last.getResultHolder(), adapter, converts, adapter));
   }
 
   private static @Nullable Field field(String name) {

@@ -10,22 +10,29 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Throws Spring's exceptions from a cursor of the Jedis driver, which calls the client directly.
- * Like the cursors of both drivers, it is a {@code ScanCursor}.
+ * Like the cursors of both drivers, it is a {@code ScanCursor}. It can omit {@link MarkerNames}.
  */
 @NullMarked
 final class TranslatingCursor<T> extends ScanCursor<T> {
   private final Cursor<T> cursor;
   private final TranslatingConnection connection;
+  private final boolean omitsMarkers;
+  private @Nullable T ahead; // The next key, if it had to be read to see that it is no marker.
+  private long position;
 
-  private TranslatingCursor(Cursor<T> cursor, TranslatingConnection connection) {
+  private TranslatingCursor(
+      Cursor<T> cursor, TranslatingConnection connection, boolean omitsMarkers) {
+    this.omitsMarkers = omitsMarkers;
     this.cursor = cursor;
     this.connection = connection;
   }
 
   /** Opening a cursor sends its first command. */
-  static Cursor<?> open(Supplier<@Nullable Object> scan, TranslatingConnection connection) {
+  static Cursor<?> open(
+      Supplier<@Nullable Object> scan, TranslatingConnection connection, boolean omitsMarkers) {
     try {
-      return new TranslatingCursor<>((Cursor<?>) Objects.requireNonNull(scan.get()), connection)
+      return new TranslatingCursor<>(
+              (Cursor<?>) Objects.requireNonNull(scan.get()), connection, omitsMarkers)
           .open();
     } catch (JedisException e) {
       throw connection.convertJedisAccessException(e);
@@ -35,7 +42,11 @@ final class TranslatingCursor<T> extends ScanCursor<T> {
   @Override
   public boolean hasNext() {
     try {
-      return cursor.hasNext();
+      while (omitsMarkers && ahead == null && cursor.hasNext()) {
+        T key = cursor.next();
+        ahead = MarkerNames.isMarker(key) ? null : key;
+      }
+      return ahead != null || cursor.hasNext();
     } catch (JedisException e) {
       throw connection.convertJedisAccessException(e);
     }
@@ -44,7 +55,11 @@ final class TranslatingCursor<T> extends ScanCursor<T> {
   @Override
   public T next() {
     try {
-      return cursor.next();
+      T known = hasNext() ? ahead : null;
+      ahead = null;
+      T item = known == null ? cursor.next() : known;
+      position++;
+      return item;
     } catch (JedisException e) {
       throw connection.convertJedisAccessException(e);
     }
@@ -68,7 +83,7 @@ final class TranslatingCursor<T> extends ScanCursor<T> {
 
   @Override
   public long getPosition() {
-    return cursor.getPosition();
+    return position;
   }
 
   @Override
@@ -78,6 +93,7 @@ final class TranslatingCursor<T> extends ScanCursor<T> {
 
   @Override
   protected void doClose() {
+    ahead = null;
     cursor.close();
   }
 }
