@@ -24,6 +24,8 @@ class OlderSpringDataIT {
         VERSION,
         SpringTransactionsIT.class,
         StreamListenerIT.class,
+        StreamOutageIT.class,
+        HiddenMarkersIT.class,
         FactorySettingsIT.class,
         SpringRecipesIT.class);
   }

@@ -81,11 +81,6 @@ final class Blocked<T> {
     return cutLoose && !wait.forEver() && wait.endsWithNil();
   }
 
-  /** What the server says when the time is over. */
-  T nothing() {
-    return command.getBuilder().build(null);
-  }
-
   /** The command with the time that is left. */
   CommandObject<T> rest(long nowNanos) {
     if (!cutLoose || wait.forEver()) {

@@ -38,6 +38,16 @@ public final class LoginFailures {
     return false;
   }
 
+  /** Works like {@link #isLasting}, but also counts credentials that a provider may replace. */
+  public static boolean isRejection(Throwable failure) {
+    return Dialer.hasCause(
+        failure,
+        cause ->
+            cause instanceof CertificateException
+                || isUnknownDatabase(cause)
+                || isAboutCredentials(cause.getMessage()));
+  }
+
   /** Works like {@link #isLasting}, but a new server may still receive its first password. */
   public static boolean isLastingAtStartup(Throwable failure, JedisClientConfig config) {
     return isLasting(failure, config) && !Causes.root(failure).startsWith(NEEDLESS_PASSWORD);

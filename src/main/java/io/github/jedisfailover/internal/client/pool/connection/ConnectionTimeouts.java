@@ -4,8 +4,10 @@ import io.github.jedisfailover.internal.client.pool.socket.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
 import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
 import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
+import java.net.SocketException;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Changes how long the socket of one connection waits, and records whether the configured timeout
@@ -25,6 +27,7 @@ public final class ConnectionTimeouts {
   private volatile boolean setForReply; // Whether the awaited reply has a timeout of its own.
   private volatile long stallEnd;
   private volatile boolean stalled;
+  private int blockingMillis; // 0 unless the borrower has limited its blocking command.
 
   ConnectionTimeouts(NodeConnection connection, NodeSocket socket) {
     this.connection = connection;
@@ -52,8 +55,29 @@ public final class ConnectionTimeouts {
     }
   }
 
+  /**
+   * Limits the wait for the reply to the borrower's blocking command, unless the argument is 0 or
+   * {@code blockingSocketTimeout} is set.
+   */
+  public void limitBlocking(int millis) {
+    blockingMillis = millis;
+  }
+
+  /** Applies that limit after Jedis has removed the timeout, which Jedis also restores. */
+  void beginBlocking() {
+    if (blockingMillis > 0 && socket.watched().getSoTimeout() == 0) {
+      try {
+        socket.watched().setSoTimeout(blockingMillis);
+      } catch (SocketException e) {
+        connection.setBroken();
+        throw new JedisConnectionException(e);
+      }
+    }
+  }
+
   /** Restores the configured timeouts for the next borrower. */
   void reset() {
+    blockingMillis = 0;
     apply(TimeLimits.USUAL);
     socket.watched().limitWrites(0);
     if (beforeCall != UNCHANGED && !connection.isBroken()) {

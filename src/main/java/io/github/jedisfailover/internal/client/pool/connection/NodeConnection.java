@@ -442,6 +442,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
   @Override
   public void setTimeoutInfinite() {
     super.setTimeoutInfinite();
+    timeouts.beginBlocking();
     beginBlocking();
   }
 

@@ -1,0 +1,62 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.config.Preset;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
+import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
+import io.github.jedisfailover.internal.client.routing.StreamPoll;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Lets a blocking stream read of Spring outlast an outage, with {@link Preset#RECOMMENDED}. Spring
+ * cancels a stream subscription at its first exception, so the read returns nothing instead.
+ *
+ * @param start when the call began
+ */
+@NullMarked
+record PatientPoll(CallContext context, StreamPoll poll, long start) {
+  /** Returns an empty value if the command throws in an outage, as all others do. */
+  static Optional<PatientPoll> of(CallContext context, CommandArguments command, long start) {
+    return SpringCalls.STREAM.isMarked()
+            && context.config().hasPreset(Preset.RECOMMENDED)
+            && !context.failsFast()
+        ? StreamPoll.of(command).map(poll -> new PatientPoll(context, poll, start))
+        : Optional.empty();
+  }
+
+  /** Supplies connections that do not wait for an overdue reply without a limit. */
+  Lender lender() {
+    return Lender.CONSUMER.andThen(
+        (pool, connection) ->
+            connection.timeouts().limitBlocking(poll.replyMillis(context.config().callTimeout())));
+  }
+
+  /**
+   * Returns whether the call has given up because of an outage, and not because of a setting.
+   *
+   * @param last the failure of the last attempt; null if there was none
+   */
+  boolean isUnserved(CandidateRounds rounds, @Nullable RuntimeException last) {
+    return rounds.refusal() == null
+        && !context.closed().getAsBoolean()
+        && (last == null || !LoginFailures.isRejection(last));
+  }
+
+  /**
+   * Delays the empty result if the call has ended early.
+   *
+   * @throws JedisException if the thread is interrupted, because its next poll would not wait
+   */
+  void pause() {
+    long millis = poll.pauseMillis((context.clock().nanos() - start) / 1_000_000);
+    if (Thread.currentThread().isInterrupted() || !DaemonThreads.pause(millis)) {
+      throw new JedisException(
+          "Interrupted while waiting for a master", new InterruptedException());
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.github.jedisfailover.internal.client.routing;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.CommandArguments;
+
+/**
+ * The times of a blocking {@code XREAD} or {@code XREADGROUP} that returns nothing if no master
+ * serves it. Pure.
+ *
+ * @param blockMillis the command's own timeout, which is 0 if it has none
+ * @param losesEntries whether the entries of a lost reply cannot be read again
+ */
+@NullMarked
+public record StreamPoll(long blockMillis, boolean losesEntries) {
+  private static final long SHORTEST_MILLIS = 100;
+  private static final long LONGEST_MILLIS = 1_000;
+
+  /** Returns an empty value for any other command. */
+  public static Optional<StreamPoll> of(CommandArguments command) {
+    if (!CommandNames.name(command).startsWith("XREAD")) {
+      return Optional.empty();
+    }
+    boolean noAck = ConsumerCommand.of(command) == ConsumerCommand.BLOCKING_NOACK_READ;
+    return BlockingWait.of(command).map(wait -> new StreamPoll(wait.nanos() / 1_000_000, noAck));
+  }
+
+  /**
+   * Returns how long to wait for the reply, or 0 for no limit. After a network partition, TCP can
+   * take as long as the partition has lasted to deliver a reply. That delay is better than a loss.
+   */
+  public int replyMillis(Duration callTimeout) {
+    long millis = blockMillis + callTimeout.toMillis();
+    return blockMillis == 0 || losesEntries || millis > Integer.MAX_VALUE ? 0 : (int) millis;
+  }
+
+  /** Returns how long an unserved poll pauses, so that a caller's loop does not spin. */
+  public long pauseMillis(long elapsedMillis) {
+    long asked = blockMillis == 0 ? LONGEST_MILLIS : Math.min(blockMillis, LONGEST_MILLIS);
+    return Math.max(0, Math.max(SHORTEST_MILLIS, asked) - elapsedMillis);
+  }
+}

@@ -1,0 +1,179 @@
+package io.github.jedisfailover.integration.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.data.redis.connection.stream.Consumer;
+import org.springframework.data.redis.connection.stream.ReadOffset;
+import org.springframework.data.redis.connection.stream.StreamOffset;
+import org.springframework.data.redis.connection.stream.StreamReadOptions;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.XReadParams;
+
+/** Covers Spring's blocking stream reads during an outage, with the preset {@code recommended}. */
+@SuppressWarnings("unchecked") // Spring's reads have generic varargs.
+class StreamOutageIT {
+  private static final Duration CALL_TIMEOUT = Duration.ofMillis(300);
+  private static final Consumer CONSUMER = Consumer.from("g", "c");
+  private static final StreamOffset<String> NEW =
+      StreamOffset.create("s", ReadOffset.lastConsumed());
+
+  private final RedisServers servers = RedisServers.open();
+  private final RedisNode node = servers.start();
+  private RedisFailoverClient client;
+  private StringRedisTemplate redis;
+
+  @BeforeEach
+  void start() {
+    node.command("XGROUP", "CREATE", "s", "g", "$", "MKSTREAM");
+    connect(Map.of());
+  }
+
+  private void connect(Map<String, ?> settings) {
+    if (client != null) {
+      client.close();
+    }
+    Map<String, Object> all = new HashMap<>(settings);
+    all.putIfAbsent("preset", "recommended");
+    client = RedisFailoverClient.builder().nodes(node.address()).settings(all).build();
+    redis = new StringRedisTemplate(new FailoverConnectionFactory(client));
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    servers.close();
+  }
+
+  private static StreamReadOptions block(long millis) {
+    return StreamReadOptions.empty().block(Duration.ofMillis(millis));
+  }
+
+  private List<?> poll(StreamReadOptions options) {
+    return redis.opsForStream().read(CONSUMER, options, NEW);
+  }
+
+  private void refuseWrites() {
+    node.command("CONFIG", "SET", "min-replicas-to-write", "1");
+  }
+
+  private void awaitBlockedRead() {
+    await().until(() -> "1".equals(node.info("clients").get("blocked_clients")));
+  }
+
+  @Test
+  void aListenerContinuesAfterTheOutage() {
+    List<String> received = new CopyOnWriteArrayList<>();
+    var container = StreamMessageListenerContainer.create(redis.getRequiredConnectionFactory());
+    container.receive(CONSUMER, NEW, entry -> received.add(entry.getId().getValue()));
+    container.start();
+    try {
+      awaitBlockedRead();
+      node.command("SAVE");
+      client.settings().callTimeout(CALL_TIMEOUT);
+      node.kill();
+      assertThat(poll(block(1))).isEmpty();
+      assertThat(poll(block(0))).isEmpty();
+      node.start();
+      String id = (String) node.command("XADD", "s", "*", "k", "v");
+      await().untilAsserted(() -> assertThat(received).containsExactly(id));
+    } finally {
+      container.stop();
+    }
+  }
+
+  @Test
+  void onlyBlockingReadsOfSpringReturnNothing() {
+    client.settings().callTimeout(CALL_TIMEOUT);
+    node.kill();
+    assertThat(redis.opsForStream().read(block(1), StreamOffset.latest("s"))).isEmpty();
+    assertThatThrownBy(() -> poll(StreamReadOptions.empty())).hasStackTraceContaining("XREADGROUP");
+    assertThatThrownBy(
+            () ->
+                client.xread(XReadParams.xReadParams().block(1), Map.of("s", new StreamEntryID())))
+        .isInstanceOf(MasterUnavailableException.class);
+  }
+
+  @Test
+  void aReadThrowsWithoutThePresetOrIfItFailsFast() {
+    refuseWrites();
+    redis = new StringRedisTemplate(new FailoverConnectionFactory(client.failingFast()));
+    assertThatThrownBy(() -> poll(block(1))).hasCauseInstanceOf(MasterUnavailableException.class);
+    connect(Map.of("preset", "standard", "callTimeout", CALL_TIMEOUT));
+    assertThatThrownBy(() -> poll(block(1))).hasCauseInstanceOf(MasterUnavailableException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1000})
+  void aRefusedReadReturnsNothingAndDoesNotSpin(int attempts) {
+    connect(Map.of("retry.maxAttempts", attempts, "callTimeout", CALL_TIMEOUT));
+    refuseWrites();
+    assertThat(poll(block(1))).isEmpty();
+    long start = System.nanoTime();
+    assertThat(poll(block(1))).isEmpty();
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(90));
+    assertThat(node.info("errorstats")).containsKey("errorstat_NOREPLICAS");
+  }
+
+  @Test
+  void aReadWhoseReplyIsOverdueReturnsNothing() throws Exception {
+    client.settings().callTimeout(Duration.ofSeconds(1));
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(1000)));
+    new Thread(read, "test-consumer").start();
+    awaitBlockedRead();
+    node.freeze();
+    assertThat(Waits.resultOf(read)).isEmpty();
+  }
+
+  @Test
+  void aMissingGroupThrows() {
+    node.command("XGROUP", "DESTROY", "s", "g");
+    assertThatThrownBy(() -> poll(block(1))).hasStackTraceContaining("NOGROUP");
+  }
+
+  @Test
+  void aWrongPasswordThrows() {
+    node.command("ACL", "SETUSER app on >old ~* &* +@all".split(" "));
+    connect(Map.of("user", "app", "password", "old"));
+    client.settings().callTimeout(Duration.ofSeconds(1));
+    node.command("ACL", "SETUSER app resetpass >new".split(" "));
+    node.command("CLIENT", "KILL", "USER", "app");
+    assertThatThrownBy(() -> poll(block(1))).hasStackTraceContaining("WRONGPASS");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "Interrupted"})
+  void aWaitingReadThrowsIfItIsEnded(String reason) {
+    client.settings().callTimeout(Waits.NEVER_EXPIRES);
+    refuseWrites();
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(0)));
+    Thread consumer = new Thread(read, "test-consumer");
+    consumer.start();
+    await().until(() -> node.info("errorstats").containsKey("errorstat_NOREPLICAS"));
+    if ("closed".equals(reason)) {
+      client.close();
+    } else {
+      consumer.interrupt();
+    }
+    assertThatThrownBy(() -> Waits.resultOf(read)).hasStackTraceContaining(reason);
+  }
+}
