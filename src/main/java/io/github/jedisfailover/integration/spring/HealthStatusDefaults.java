@@ -12,9 +12,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * that is not in this list is left out. A list of the application's own counts more.
  */
 final class HealthStatusDefaults implements EnvironmentPostProcessor {
-  static final String NAME = "management.endpoint.health.status.order";
-  static final String ORDER = "down,out-of-service,degraded,up,unknown";
-
   static {
     OptionalModules.makeReadable(); // Boot loads this class before the auto-configurations.
   }
@@ -22,10 +19,10 @@ final class HealthStatusDefaults implements EnvironmentPostProcessor {
   @Override
   public void postProcessEnvironment(
       ConfigurableEnvironment environment, SpringApplication application) {
-    if (!environment.containsProperty(NAME)) {
+    if (!environment.containsProperty(StatusOrder.PROPERTY)) {
       // Boot keeps this source behind all others, also those that come later.
       DefaultPropertiesPropertySource.addOrMerge(
-          Map.of(NAME, ORDER), environment.getPropertySources());
+          Map.of(StatusOrder.PROPERTY, StatusOrder.DEFAULT), environment.getPropertySources());
     }
   }
 }

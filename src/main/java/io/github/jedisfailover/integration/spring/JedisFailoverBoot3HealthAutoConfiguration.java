@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /** The equivalent of {@link JedisFailoverHealthAutoConfiguration} for Spring Boot 3. */
@@ -36,6 +37,12 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
   JedisFailoverBoot3HealthAutoConfiguration() {}
 
   @Bean
+  static BeanPostProcessor jedisFailoverOverallHealth(
+      ConfigurableListableBeanFactory beans, Environment environment) {
+    return new OverallHealth(beans, environment);
+  }
+
+  @Bean
   @ConditionalOnClass(name = AotClientCheck.FACTORY)
   static BeanPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
     return new RedisHealthLimit(beans, Boot3Health.PACKAGE);
@@ -44,7 +51,7 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
   @Bean
   @ConditionalOnExpression(ENABLED)
   static BeanFactoryPostProcessor jedisFailoverBoot3Health(ConfigurableEnvironment environment) {
-    Map<String, Object> order = Map.of(HealthStatusDefaults.NAME, HealthStatusDefaults.ORDER);
+    Map<String, Object> order = Map.of(StatusOrder.PROPERTY, StatusOrder.DEFAULT);
     return beans ->
         environment.getPropertySources().addLast(new MapPropertySource("jedis-failover", order));
   }

@@ -13,6 +13,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
 
 /**
  * Health of all {@link RedisFailoverClient} beans, as {@code jedisFailover}, unless {@code
@@ -31,6 +32,12 @@ public final class JedisFailoverHealthAutoConfiguration
   /** Made by Spring Boot. */
   JedisFailoverHealthAutoConfiguration() {
     super(JedisFailoverHealthIndicator::new);
+  }
+
+  @Bean
+  static BeanPostProcessor jedisFailoverOverallHealth(
+      ConfigurableListableBeanFactory beans, Environment environment) {
+    return new OverallHealth(beans, environment);
   }
 
   @Bean

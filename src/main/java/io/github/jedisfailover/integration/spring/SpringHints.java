@@ -60,6 +60,8 @@ final class SpringHints implements RuntimeHintsRegistrar {
   private static final List<String> PROXIES =
       List.of(
           Boot3Health.INDICATOR,
+          Boot3Health.PACKAGE + "StatusAggregator",
+          "org.springframework.boot.health.actuate.endpoint.StatusAggregator",
           CONNECTION + "RedisGeoCommands",
           CONNECTION + "RedisHashCommands",
           CONNECTION + "RedisKeyCommands",

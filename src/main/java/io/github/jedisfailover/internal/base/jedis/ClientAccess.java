@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
@@ -24,11 +25,17 @@ public interface ClientAccess {
         : Optional.empty();
   }
 
+  static boolean usesRecommendedPreset(UnifiedJedis client) {
+    return of(client).filter(access -> access.hasPreset(Preset.RECOMMENDED)).isPresent();
+  }
+
   /** Returns the current settings for connections to the Redis servers. */
   JedisClientConfig clientConfig();
 
   /** Returns the time limit of a call, which a view may override. */
   Duration callTimeout();
+
+  boolean hasPreset(Preset preset);
 
   TopologyView topology();
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
@@ -92,6 +93,11 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   @Override
   public JedisClientConfig clientConfig() {
     return connections.context().config().clientConfig();
+  }
+
+  @Override
+  public boolean hasPreset(Preset preset) {
+    return connections.context().config().hasPreset(preset);
   }
 
   @Override

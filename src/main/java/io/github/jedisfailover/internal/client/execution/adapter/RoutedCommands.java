@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
@@ -76,6 +77,11 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   @Override
   public JedisClientConfig clientConfig() {
     return context.config().clientConfig();
+  }
+
+  @Override
+  public boolean hasPreset(Preset preset) {
+    return context.config().hasPreset(preset);
   }
 
   @Override
