@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.Preset;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +18,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 record BootTimeout(@Nullable Duration given, Compatibility compatibility) {
   private static final Duration LETTUCE_DEFAULT = Duration.ofSeconds(60);
   private static final Duration LONGEST = Duration.ofHours(1);
-
-  /** The default of {@code callTimeout}, which outlasts the failover of a crashed or lost host. */
-  private static final Duration FAILOVER = Duration.ofSeconds(10);
 
   static BootTimeout in(Binder properties) {
     return new BootTimeout(
@@ -53,20 +51,28 @@ record BootTimeout(@Nullable Duration given, Compatibility compatibility) {
    *
    * @param settings the client's named settings
    * @param callTimeout the value in force, which a customizer may have set
+   * @param recommended whether the client has {@link Preset#RECOMMENDED}, which a customizer may
+   *     have selected
    */
-  Optional<String> warning(Map<String, Object> settings, Duration callTimeout) {
+  Optional<String> warning(
+      Map<String, Object> settings, Duration callTimeout, boolean recommended) {
     if (given == null || settings.containsKey("callTimeout")) {
       return Optional.empty();
     }
+    FailoverConfig.Builder defaults = FailoverConfig.builder();
+    if (recommended) {
+      defaults.preset(Preset.RECOMMENDED);
+    }
     if (compatibility == Compatibility.LETTUCE) {
-      return callTimeout.equals(commandTimeout()) && callTimeout.compareTo(FAILOVER) < 0
+      // The default of callTimeout outlasts a failover.
+      Duration failover = ServiceSettings.parse(Map.of(), "", defaults).callTimeout();
+      return callTimeout.equals(commandTimeout()) && callTimeout.compareTo(failover) < 0
           ? Optional.of(
-              "spring.data.redis.timeout limits each call to %d ms, which may be too short to outlast a failover. Calls then fail until the new master is ready. To let them wait, set jedis-failover.call-timeout to 10s or more."
-                  .formatted(callTimeout.toMillis()))
+              "spring.data.redis.timeout limits each call to %d ms, which may be too short to outlast a failover. Calls then fail until the new master is ready. To let them wait, set jedis-failover.call-timeout to %ds or more."
+                  .formatted(callTimeout.toMillis(), failover.toSeconds()))
           : Optional.empty();
     }
-    Duration unset =
-        ServiceSettings.parse(settings, "preset", FailoverConfig.builder()).callTimeout();
+    Duration unset = ServiceSettings.parse(settings, "preset", defaults).callTimeout();
     return callTimeout.equals(unset)
         ? Optional.of(
             "spring.data.redis.timeout limits only the wait for one reply. During an outage, a call is retried for up to %d ms. To limit the whole call, set jedis-failover.call-timeout, or set jedis-failover.compatibility to lettuce."

@@ -4,6 +4,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.List;
@@ -103,7 +104,10 @@ public final class JedisFailoverAutoConfiguration {
             : assembly.start(details.getIfAvailable(), changes);
     BootTimeout timeout = BootTimeout.in(binder);
     timeout
-        .warning(current.values().all(), failover.settings().callTimeout())
+        .warning(
+            current.values().all(),
+            failover.settings().callTimeout(),
+            ClientAccess.usesRecommendedPreset(failover.failoverClient()))
         .filter(warnings::add)
         .ifPresent(log::warn);
     if (factory != null) {
