@@ -120,7 +120,7 @@ class CacheableFallbackIT {
   @Test
   void lettucesTimeoutDoesNotDelayTheFallback() {
     RedisNode node = servers.start();
-    application(List.of(node), "preset=standard")
+    application(List.of(node), "preset=recommended")
         .withPropertyValues(
             "jedis-failover.compatibility=lettuce",
             "jedis-failover.call-timeout=",

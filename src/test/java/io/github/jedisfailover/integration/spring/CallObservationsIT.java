@@ -94,7 +94,14 @@ class CallObservationsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"standard,,1", "standard,false,0", ",,0", "read-heavy,,0", ",true,1"})
+  @CsvSource({
+    "recommended,,1",
+    "standard,,1",
+    "standard,false,0",
+    ",,0",
+    "read-heavy,,0",
+    ",true,1"
+  })
   void thePropertyOverridesThePreset(String preset, String property, int expected) {
     ApplicationContextRunner application =
         application()

@@ -51,7 +51,7 @@ class RefreshIT {
   private static void refresh(BootBuild build, RedisGroup group, int port, String choice)
       throws Exception {
     String uri =
-        "redis+failover://%s?preset=standard&sentinelPort.listen=127.0.0.1:%d"
+        "redis+failover://%s?preset=recommended&sentinelPort.listen=127.0.0.1:%d"
             .formatted(
                 Stream.of(group.addresses()).map(String::valueOf).collect(Collectors.joining(",")),
                 port);

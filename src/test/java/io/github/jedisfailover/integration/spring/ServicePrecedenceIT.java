@@ -85,7 +85,7 @@ class ServicePrecedenceIT {
   @ValueSource(
       strings = {
         "uri=rediss+failover://app:secret@%1$s?election=nodes&unreachableAfter=3s",
-        "uri=rediss+failover://app:secret@%1$s?preset=standard",
+        "uri=rediss+failover://app:secret@%1$s?preset=recommended",
         "nodes=%1$s election=nodes monitor-user=m monitor-password=p copies=1 durability=replicated",
         "nodes=%1$s election=nodes may-lead=false durability=fenced read-from=replica zone=a zones=%1$s=a",
         "nodes=%1$s election=nodes sentinel-port.listen=%1$s sentinel-port.peers=%1$s listener.require-pass=p",

@@ -38,7 +38,7 @@ class SpringConsumersIT {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(JedisFailoverAutoConfiguration.class))
         .withPropertyValues(
-            "jedis-failover.preset=standard",
+            "jedis-failover.preset=recommended",
             "jedis-failover.start-timeout=60s",
             "jedis-failover.nodes=" + master.address(),
             property)

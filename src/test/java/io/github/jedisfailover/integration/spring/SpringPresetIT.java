@@ -46,7 +46,7 @@ class SpringPresetIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"preset=standard", "uri=redis+failover://unused?preset=Standard"})
+  @ValueSource(strings = {"preset=recommended", "uri=redis+failover://unused?preset=Standard"})
   void connectionDetailsWithOnlyAddressesUseNodeElection(String property) {
     GROUP.nodes().forEach(node -> node.command("ACL", "SETUSER monitor on >m &* +@all".split(" ")));
     DETAILS

@@ -51,7 +51,7 @@ class SpringRecipesIT {
   private static final String LIKE_LETTUCE =
       """
       jedis-failover:
-        preset: standard
+        preset: recommended
         compatibility: lettuce
       """;
 
@@ -77,8 +77,7 @@ class SpringRecipesIT {
       return RedisFailoverClient.builder()
           .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
           .masterName(main.health().masterName())
-          .preset(Preset.STANDARD)
-          .retryWrites(true)
+          .preset(Preset.RECOMMENDED)
           .mayLead(false)
           .clientName("reports")
           .clientConfig(

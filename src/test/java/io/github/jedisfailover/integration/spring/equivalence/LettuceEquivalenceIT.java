@@ -48,7 +48,7 @@ public class LettuceEquivalenceIT {
     application = new AnnotationConfigApplicationContext();
     TestPropertyValues.of(
             "jedis-failover.nodes=" + StringUtils.arrayToCommaDelimitedString(group.addresses()),
-            "jedis-failover.preset=standard",
+            "jedis-failover.preset=recommended",
             "jedis-failover.compatibility=lettuce")
         .applyTo(application);
     application.register(JedisFailoverAutoConfiguration.class);
