@@ -90,7 +90,11 @@ class ElectionUpgradeIT {
 
       RedisNode master = clients.group().master();
       if (hasHistory(master)) {
-        assertThat(hang).hasSize(1);
+        assertThat(hang)
+            .map(MasterHistory.Change::cause)
+            .singleElement()
+            .asString()
+            .contains("hung");
         assertThat(history(master).changes())
             .hasSize(2)
             .first()
