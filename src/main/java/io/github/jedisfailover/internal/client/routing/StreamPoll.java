@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.routing;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
@@ -30,8 +29,8 @@ public record StreamPoll(long blockMillis, boolean losesEntries) {
    * Returns how long to wait for the reply, or 0 for no limit. After a network partition, TCP can
    * take as long as the partition has lasted to deliver a reply. That delay is better than a loss.
    */
-  public int replyMillis(Duration callTimeout) {
-    long millis = blockMillis + callTimeout.toMillis();
+  public int replyMillis(long callTimeoutMillis) {
+    long millis = blockMillis + callTimeoutMillis;
     return blockMillis == 0 || losesEntries || millis > Integer.MAX_VALUE ? 0 : (int) millis;
   }
 

@@ -33,7 +33,9 @@ record PatientPoll(CallContext context, StreamPoll poll, long start) {
   Lender lender() {
     return Lender.CONSUMER.andThen(
         (pool, connection) ->
-            connection.timeouts().limitBlocking(poll.replyMillis(context.config().callTimeout())));
+            connection
+                .timeouts()
+                .limitBlocking(poll.replyMillis(context.config().callTimeout().toMillis())));
   }
 
   /**
