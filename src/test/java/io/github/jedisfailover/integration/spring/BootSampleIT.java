@@ -143,7 +143,14 @@ class BootSampleIT {
     group.replicas().forEach(RedisNode::kill);
     await("degraded")
         .pollInterval(Duration.ofMillis(100))
-        .until(() -> sample.json(HEALTH).get("status").getAsString().equals("DEGRADED"));
+        .until(
+            () ->
+                sample
+                    .json(HEALTH + "/jedisFailover")
+                    .get("status")
+                    .getAsString()
+                    .equals("DEGRADED"));
+    assertThat(sample.json(HEALTH).get("status").getAsString()).isEqualTo("UP");
     assertThat(sample.get(HEALTH).statusCode()).isEqualTo(200);
     // The monitor can report the lost replicas a moment before the client does.
     await("the client's reason")
