@@ -23,10 +23,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.Jedis;
 
-/** The preset {@code standard} with each failover mode and each client type. */
+/**
+ * The presets {@code standard} and {@code recommended} with each failover mode and each client
+ * type.
+ */
 @NullMarked
 class StandardPresetIT {
   private static final Consumer<RedisFailoverClient.Builder> PRESET =
@@ -68,8 +74,10 @@ class StandardPresetIT {
     }
   }
 
-  @Test
-  void anotherModeGetsOnlyTheClientsValuesInEitherOrder() {
+  @ParameterizedTest
+  @EnumSource(names = {"STANDARD", "RECOMMENDED"})
+  void anotherModeGetsOnlyTheClientsValuesInEitherOrder(Preset chosen) {
+    Consumer<RedisFailoverClient.Builder> preset = builder -> builder.preset(chosen);
     try (ReplicatedRedis redis = ReplicatedRedis.builder().start()) {
       NodeAddress[] voters = redis.monitorAddresses().toArray(NodeAddress[]::new);
       List<Consumer<RedisFailoverClient.Builder>> modes =
@@ -83,23 +91,25 @@ class StandardPresetIT {
               builder -> builder.settings(Map.of("staticNodes", true)));
       Consumer<RedisFailoverClient.Builder> name = b -> b.masterName(redis.masterName());
 
-      assertThat(modes.stream().flatMap(m -> Stream.of(PRESET.andThen(m), m.andThen(PRESET))))
+      assertThat(modes.stream().flatMap(m -> Stream.of(preset.andThen(m), m.andThen(preset))))
           .allSatisfy(
               calls -> {
                 try (RedisFailoverClient client = client(redis.group(), calls.andThen(name))) {
                   assertThat(client.incr("calls")).isPositive();
                   assertThat(client.dump())
                       .contains(CLIENT_VALUES)
-                      .doesNotContain("election NODES", "unreachableAfter PT3S");
+                      .contains("retryWrites " + (chosen == Preset.RECOMMENDED))
+                      .doesNotContain("election NODES", "unreachableAfter PT3S", "hungAfter PT10S");
                 }
               });
     }
   }
 
-  @Test
-  void aJedisPoolLeadsAndLends200Connections() {
+  @ParameterizedTest
+  @CsvSource({"STANDARD, hungAfter not set", "RECOMMENDED, hungAfter PT10S"})
+  void aJedisPoolLeadsAndLends200Connections(Preset preset, String hungAfter) {
     try (ElectionStage stage = new ElectionStage(2);
-        JedisFailoverPool pool = pool(stage.group(), builder -> builder.preset(Preset.STANDARD))) {
+        JedisFailoverPool pool = pool(stage.group(), builder -> builder.preset(preset))) {
       List<Jedis> borrowed = new ArrayList<>();
       while (borrowed.size() < 200) {
         borrowed.add(pool.getResource());
@@ -109,7 +119,7 @@ class StandardPresetIT {
       assertThat(pool.getMaxTotal()).isEqualTo(200);
       assertThat(pool.getNumIdle()).isEqualTo(200);
       await().untilAsserted(() -> assertThat(pool.dump()).contains("this client leads"));
-      assertThat(pool.dump()).contains("pool.maxTotal 200", "sharedConnections OFF");
+      assertThat(pool.dump()).contains("pool.maxTotal 200", "sharedConnections OFF", hungAfter);
     }
   }
 

@@ -47,6 +47,7 @@ final class HardeningRules {
     boolean slow =
         election.leader().hasAnnouncedSettings()
             && !election.leader().settings().containsKey(AnnouncedSettings.UNREACHABLE_AFTER)
+            && !election.leader().settings().containsKey(AnnouncedSettings.HUNG_AFTER)
             && election
                 .stored()
                 .filter(s -> s.downAfterMillis() > SHORT_DOWN_AFTER_MILLIS)

@@ -96,7 +96,9 @@ public enum Rule {
   SYNC_DELAYED(NOTE, false, "`repl-diskless-sync-delay` delays a full resynchronization."),
   MAX_LAG_LONG(NOTE, false, "`min-replicas-max-lag` is above 2."),
   UNREACHABLE_AFTER_UNSET(
-      NOTE, false, "The leader has no `unreachableAfter`, and its `downAfter` is above 5 s."),
+      NOTE,
+      false,
+      "The leader has neither `unreachableAfter` nor `hungAfter`, and its `downAfter` is above 5 s."),
   TLS_NAME_UNANNOUNCED(
       NOTE, false, "With TLS and host names, a node has no `replica-announce-ip`."),
   START_ROLE_UNSEEN(

@@ -322,6 +322,9 @@ class DoctorTest {
             d -> d.election.settings = Map.of("downAfter", "30s", "unreachableAfter", "3s")),
         spoil(
             d -> d.elect().downAfterMillis = 30_000,
+            d -> d.election.settings = Map.of("downAfter", "30s", "hungAfter", "10s")),
+        spoil(
+            d -> d.elect().downAfterMillis = 30_000,
             d -> d.election.settings = Map.of("downAfter", "30s", "parallelSyncs", "1"),
             Rule.UNREACHABLE_AFTER_UNSET),
         spoil(d -> d.server(TWO).ignoresRequirepass = Optional.of(true), Rule.REQUIREPASS_IGNORED),
