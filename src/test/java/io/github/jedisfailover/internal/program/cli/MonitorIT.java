@@ -117,7 +117,7 @@ class MonitorIT {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       Path file = directory.resolve("application.yml");
-      Files.writeString(file, "jedis-failover:\n  preset: standard\n  nodes: " + nodes(group));
+      Files.writeString(file, "jedis-failover:\n  preset: recommended\n  nodes: " + nodes(group));
       Path log = directory.resolve("log");
       start(log, Map.of(), "--config=" + file);
       awaitLine(log, "This client now leads", "health is UP");
@@ -126,7 +126,7 @@ class MonitorIT {
           .untilAsserted(
               () ->
                   assertThat(Printed.here("status", "--nodes=" + nodes(group)).out())
-                      .contains("unreachableAfter=3s"));
+                      .contains("unreachableAfter=3s", "hungAfter=10s"));
     }
   }
 
