@@ -71,13 +71,14 @@ class HealthEndpointChecks {
             .properties(
                 property,
                 "jedis-failover.nodes=" + nodes,
-                "jedis-failover.static-nodes=true",
+                "jedis-failover.election=nodes",
                 "spring.main.banner-mode=off",
                 "spring.data.redis.repositories.enabled=false",
                 "management.health.diskspace.enabled=false")
             .run(order == null ? "--unused" : "--" + StatusOrder.PROPERTY + order)) {
       Object endpoint = context.getBean("healthEndpoint");
-      await().until(() -> "DEGRADED".equals(status(endpoint, "jedisFailover")));
+      await()
+          .untilAsserted(() -> assertThat(status(endpoint, "jedisFailover")).isEqualTo("DEGRADED"));
       assertThat(status(endpoint)).isEqualTo(expected);
     }
   }
