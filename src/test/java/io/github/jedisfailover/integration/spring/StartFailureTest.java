@@ -72,7 +72,7 @@ class StartFailureTest {
           monitors=m:0        | Property: jedis-failover.monitors
           election=nodes      | nodes must have at least three addresses when election is nodes; Property: jedis-failover.nodes
           election=raft       | Property: jedis-failover.election; Value: "raft"
-          database=0          | No failover mode is configured; Set jedis-failover.preset=standard (node election with the recommended settings), or exactly one of jedis-failover.election=nodes (node election), jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
+          database=0          | No failover mode is configured; Set jedis-failover.preset=recommended (automatic failover by node election), or exactly one of jedis-failover.election=nodes (node election), jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {
     assertThat(told("nodes=127.0.0.1:1,127.0.0.1:2", setting))
