@@ -24,7 +24,7 @@ class ServiceSettingsTest {
       pool.numTestsPerEvictionRun pool.testOnBorrow pool.testOnCreate pool.testOnReturn
       pool.testWhileIdle pool.timeBetweenEvictionRuns preset protocol readFrom restartGrace
       retry.initialBackoff retry.maxAttempts retry.maxBackoff retry.repeats retryWrites
-      retryWritesKeyPrefix sharedConnections
+      retryWritesKeyPrefix sharedConnections hungAfter
       sharedWriteLimit socketTimeout startTimeout subscribeByReadFrom touchKeys unreachableAfter
       uri warmConnections warmTimeout whenUncertain
       """;
