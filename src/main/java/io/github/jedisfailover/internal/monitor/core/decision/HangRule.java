@@ -13,6 +13,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record HangRule(long silentMillis, long errorMillis, long watchedMillis, long ageMillis) {
+  /** A longer time would let calls time out if the leader changes late in a hang. */
+  private static final long OWN_WATCH_MILLIS = 3_000;
+
   /** Returns 0 if only {@code downAfter} applies to this silence. */
   public long countedMillis(MasterSettings settings) {
     // The command that has blocked the former master may be retried on a new one, which also forks
@@ -22,7 +25,7 @@ public record HangRule(long silentMillis, long errorMillis, long watchedMillis, 
       return 0;
     }
     // Earlier leaders report a script as silence too, and its BUSY replies can take seconds.
-    long provenMillis = watchedMillis + settings.hungAfterMillis() / 2;
+    long provenMillis = watchedMillis + settings.hungAfterMillis() - OWN_WATCH_MILLIS;
     return Math.min(silentMillis, Math.min(errorMillis, provenMillis));
   }
 }

@@ -20,7 +20,7 @@ class HangRuleTest {
           an established master            | 12000  | 99000 | 99000   | 99000 | 12000
           an error reply restarts the time | 12000  | 300   | 99000   | 99000 | 300
           a new leader continues the time  | 4000   | 99000 | 1000    | 99000 | 4000
-          a new leader inherits only half  | 12000  | 99000 | 1000    | 99000 | 6000
+          a new leader still waits for 2 s | 12000  | 99000 | 1000    | 99000 | 8000
           a new master                     | 12000  | 99000 | 99000   | 12000 | 0
           the silence began while new      | 25000  | 99000 | 99000   | 54999 | 0
           the silence began afterwards     | 25000  | 99000 | 99000   | 55000 | 25000
