@@ -705,6 +705,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
     ClientRuntime made =
         ClientRuntime.start(
             all.withNodes(group), choice, List.copyOf(listeners), metrics, observer);
+    made.checkTimeouts(retriesCalls());
     if (jmx || named.jmx()) {
       made.manage();
     }
@@ -717,6 +718,10 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   final List<String> ignoredByJedisPool() {
     return named.ignoredByJedisPool();
+  }
+
+  boolean retriesCalls() {
+    return true;
   }
 
   /** What the door itself changes about connections. */

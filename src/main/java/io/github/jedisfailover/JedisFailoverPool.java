@@ -393,6 +393,11 @@ public class JedisFailoverPool extends JedisPool {
     }
 
     @Override
+    boolean retriesCalls() {
+      return false;
+    }
+
+    @Override
     FailoverConfig connecting(FailoverConfig group) {
       if (group.cacheConfig().isPresent()) {
         throw new IllegalArgumentException(

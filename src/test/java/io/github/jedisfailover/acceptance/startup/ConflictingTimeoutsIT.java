@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -12,10 +13,11 @@ import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.RealSentinels;
-import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts that defeat each other cause one warning, and others cause none. */
@@ -72,6 +74,14 @@ class ConflictingTimeoutsIT {
             .asString()
             .contains(SCRIPT, "the Sentinels' down-after-milliseconds (10000 ms)");
 
+        assertThat(
+                warnings(
+                    group,
+                    sentinels + "&preset=recommended",
+                    settings -> JedisFailoverPool.builder().settings(settings).build()::close))
+            .as("a pool retries nothing")
+            .isEmpty();
+
         addUserWithoutConfig(group);
         assertThat(warnings(group, sentinels + "&preset=recommended&user=app&password=secret"))
             .isEmpty();
@@ -93,18 +103,26 @@ class ConflictingTimeoutsIT {
     }
   }
 
-  /** Starts a client, and returns its warnings about timeouts once its check has ended. */
   private static List<String> warnings(RedisGroup group, String query) {
+    return warnings(
+        group, query, settings -> RedisFailoverClient.builder().settings(settings).build()::close);
+  }
+
+  /**
+   * Starts a client, and returns its warnings about timeouts once its check has ended.
+   *
+   * @param start returns the action that closes the client
+   */
+  private static List<String> warnings(
+      RedisGroup group, String query, Function<Map<String, String>, Runnable> start) {
     String uri = "redis+failover://" + text(List.of(group.addresses())) + "?" + query;
-    try (LogLines log = LogLines.from(Level.DEBUG);
-        RedisFailoverClient client =
-            RedisFailoverClient.builder()
-                .startTimeout(Waits.DEFAULT)
-                .clientName("conflicts")
-                .settings(SettingUri.parse(uri))
-                .build()) {
-      await().until(() -> !log.with("[conflicts] compared the timeouts").isEmpty());
-      assertThat(client.ping()).isEqualTo("PONG");
+    try (LogLines log = LogLines.from(Level.DEBUG)) {
+      Runnable close = start.apply(SettingUri.parse(uri + "&clientName=conflicts&startTimeout=1m"));
+      try {
+        await().until(() -> !log.with("[conflicts] compared the timeouts").isEmpty());
+      } finally {
+        close.run();
+      }
       return log.atLeast(Level.WARN).stream()
           .filter(line -> line.contains(SCRIPT) || line.contains("callTimeout ("))
           .toList();

@@ -38,12 +38,14 @@ public final class TimeoutCheck implements AutoCloseable {
   private static final long POLL_MILLIS = 500;
 
   private final FailoverConfig config;
+  private final boolean retriesWrites;
   private final Optional<MonitorConfig> ownMonitor;
   private final RemoteMonitors monitors;
   private final BriefTalks toMonitors;
   private final BriefTalks toMaster;
 
-  public TimeoutCheck(FailoverConfig config, BuiltInSource source) {
+  public TimeoutCheck(FailoverConfig config, boolean retriesWrites, BuiltInSource source) {
+    this.retriesWrites = retriesWrites;
     this.config = config;
     // The times of a client that may not lead never apply, and it may lack CONFIG.
     ownMonitor = source.monitorConfig().filter(MonitorConfig::mayLead);
@@ -62,7 +64,7 @@ public final class TimeoutCheck implements AutoCloseable {
   /** Runs the check in the background as soon as a master is known. */
   public void start(DaemonThreads threads, Supplier<Optional<NodeAddress>> master) {
     boolean hasRemoteMonitors = !monitors.addresses().isEmpty();
-    boolean checksScripts = config.retryWrites() && (ownMonitor.isPresent() || hasRemoteMonitors);
+    boolean checksScripts = retriesWrites && (ownMonitor.isPresent() || hasRemoteMonitors);
     if (checksScripts || hasRemoteMonitors && !monitors.embedded()) {
       threads.startSoon("timeout-check", () -> awaitMaster(master).ifPresent(this::run));
     }
@@ -78,7 +80,7 @@ public final class TimeoutCheck implements AutoCloseable {
 
   private void run(NodeAddress master) {
     Optional<Detection> detection = ownMonitor.map(TimeoutCheck::detection).or(this::checkMonitors);
-    if (config.retryWrites() && detection.isPresent()) {
+    if (retriesWrites && detection.isPresent()) {
       ask(toMaster, master, this::busyReplyThreshold)
           .flatMap(threshold -> TimeoutConflicts.ofRetriedScripts(detection.get(), threshold))
           .ifPresent(this::warn);
