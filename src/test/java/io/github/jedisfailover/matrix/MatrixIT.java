@@ -44,6 +44,7 @@ class MatrixIT {
           HA + "acceptance.reads.RoutingIT#writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas",
           HA + "acceptance.reads.ReplyParityIT",
           HA + "acceptance.calls.OwnRepliesIT",
+          HA + "acceptance.calls.BlockingTimeoutIT",
           HA + "acceptance.calls.TransactionIT#aTransactionBehavesAsInJedis",
           HA
               + "acceptance.calls.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"

@@ -137,11 +137,27 @@ class StreamOutageIT {
   @Test
   void aReadWhoseReplyIsOverdueReturnsNothing() throws Exception {
     client.settings().callTimeout(Duration.ofSeconds(1));
-    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(1000)));
+    FutureTask<List<?>> read =
+        new FutureTask<>(() -> redis.opsForStream().read(block(2000), StreamOffset.latest("s")));
     new Thread(read, "test-consumer").start();
     awaitBlockedRead();
     node.freeze();
     assertThat(Waits.resultOf(read)).isEmpty();
+  }
+
+  @Test
+  void aGroupsReadReceivesItsEntryAfterAStall() throws Exception {
+    assertThat(poll(block(1))).isEmpty();
+    node.command("XADD", "s", "*", "k", "v");
+    client.settings().callTimeout(Duration.ofSeconds(1));
+    node.command("CLIENT", "PAUSE", Long.toString(Waits.NEVER_EXPIRES.toMillis()), "WRITE");
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(1)));
+    new Thread(read, "test-consumer").start();
+    awaitBlockedRead();
+
+    await().during(Duration.ofSeconds(2)).until(() -> !read.isDone());
+    node.command("CLIENT", "UNPAUSE");
+    assertThat(Waits.resultOf(read)).hasSize(1);
   }
 
   @Test

@@ -9,7 +9,7 @@ import redis.clients.jedis.CommandArguments;
  * serves it. Pure.
  *
  * @param blockMillis the command's own timeout, which is 0 if it has none
- * @param losesEntries whether the entries of a lost reply cannot be read again
+ * @param losesEntries whether the next poll would skip the entries of a lost reply
  */
 @NullMarked
 public record StreamPoll(long blockMillis, boolean losesEntries) {
@@ -18,16 +18,17 @@ public record StreamPoll(long blockMillis, boolean losesEntries) {
 
   /** Returns an empty value for any other command. */
   public static Optional<StreamPoll> of(CommandArguments command) {
-    if (!CommandNames.name(command).startsWith("XREAD")) {
+    String name = CommandNames.name(command);
+    if (!name.startsWith("XREAD")) {
       return Optional.empty();
     }
-    boolean noAck = ConsumerCommand.of(command) == ConsumerCommand.BLOCKING_NOACK_READ;
-    return BlockingWait.of(command).map(wait -> new StreamPoll(wait.nanos() / 1_000_000, noAck));
+    boolean group = name.equals("XREADGROUP");
+    return BlockingWait.of(command).map(wait -> new StreamPoll(wait.nanos() / 1_000_000, group));
   }
 
   /**
-   * Returns how long to wait for the reply, or 0 for no limit. After a network partition, TCP can
-   * take as long as the partition has lasted to deliver a reply. That delay is better than a loss.
+   * Returns how long to wait for the reply, or 0 for no limit. A stalled master still runs an
+   * abandoned {@code XREADGROUP} when it wakes, and Spring would never deliver those entries.
    */
   public int replyMillis(long callTimeoutMillis) {
     long millis = blockMillis + callTimeoutMillis;

@@ -27,6 +27,7 @@ public final class ConnectionTimeouts {
   private volatile boolean setForReply; // Whether the awaited reply has a timeout of its own.
   private volatile long stallEnd;
   private volatile boolean stalled;
+  private int configuredBlockingMillis;
   private int blockingMillis; // 0 unless the borrower has limited its blocking command.
 
   ConnectionTimeouts(NodeConnection connection, NodeSocket socket) {
@@ -63,11 +64,17 @@ public final class ConnectionTimeouts {
     blockingMillis = millis;
   }
 
-  /** Applies that limit after Jedis has removed the timeout, which Jedis also restores. */
+  /** Jedis 6 reads {@code blockingSocketTimeout} only in a constructor that also connects. */
+  void configureBlocking(int millis) {
+    configuredBlockingMillis = millis;
+  }
+
+  /** Applies these limits after Jedis has removed the timeout, which Jedis also restores. */
   void beginBlocking() {
-    if (blockingMillis > 0 && socket.watched().getSoTimeout() == 0) {
+    int millis = configuredBlockingMillis > 0 ? configuredBlockingMillis : blockingMillis;
+    if (millis > 0 && socket.watched().getSoTimeout() == 0) {
       try {
-        socket.watched().setSoTimeout(blockingMillis);
+        socket.watched().setSoTimeout(millis);
       } catch (SocketException e) {
         connection.setBroken();
         throw new JedisConnectionException(e);

@@ -102,6 +102,7 @@ public sealed class NodeConnection extends Connection implements ReplayingConnec
 
   /** Connects and logs in; in sight of who may have to cut it meanwhile. */
   public void open(JedisClientConfig config) {
+    timeouts.configureBlocking(config.getBlockingSocketTimeoutMillis());
     initializeFromClientConfig(config);
   }
 
