@@ -144,7 +144,7 @@ public final class TimeoutCheck implements AutoCloseable {
       return talks.askAgainIfDropped(server, query);
     } catch (JedisException | NumberFormatException e) {
       log.debug(
-          "[{}] cannot read the timeouts of {}: {}", config.clientName(), server, e.getMessage());
+          "[{}] cannot read the timeouts of {}: {}", config.clientName(), server, e.toString());
       return Optional.empty();
     }
   }
