@@ -4,7 +4,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Tracks how long this client has known the master's epoch, so that a new master keeps its patience
- * if this client becomes the leader. It needs no clock of another host, and no stored state.
+ * if this client becomes the leader. Only a client that has not seen the change relies on the
+ * group's history, and so on another host's clock.
  */
 @NullMarked
 public final class MasterAge {
@@ -18,6 +19,13 @@ public final class MasterAge {
       sawChange = epoch >= 0;
       epoch = configEpoch;
       since = now;
+    }
+  }
+
+  /** Takes the age that the history shows for the current epoch. */
+  public void noteStored(long millis, long now) {
+    if (!sawChange) {
+      since = Math.min(since, now - millis);
     }
   }
 

@@ -33,6 +33,11 @@ final class HistoryKeeper {
     return text;
   }
 
+  /** See {@link MasterHistory#masterAgeMillis}. */
+  long masterAgeMillis(long epoch) {
+    return history.masterAgeMillis(epoch, author.wallSeconds().getAsLong());
+  }
+
   /** Adds what a seized node has, because the start scripts of the others may have dropped it. */
   void adopt(Register register, ElectionRecord latest) {
     keep(history.merge(MasterHistory.of(List.of(register), latest)), latest);

@@ -120,7 +120,9 @@ public final class Leader implements LeaderLinks.Listener {
       Map<NodeAddress, AvoidReason> avoided,
       Map<NodeAddress, JudgedErrors> judged) {
     inbox.add(() -> core.inheritAvoided(name, avoided, judged));
-    age.note(commits.latest().group().configEpoch(), context.now());
+    long epoch = commits.latest().group().configEpoch();
+    age.note(epoch, context.now());
+    age.noteStored(history.masterAgeMillis(epoch), context.now());
     inbox.add(() -> core.inheritMasterAge(name, age.millis(context.now()), age.sawChange()));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {

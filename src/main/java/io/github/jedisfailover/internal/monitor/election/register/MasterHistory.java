@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The latest changes of a group's master, for operators. No decision reads it.
+ * The latest changes of a group's master, for operators. Its only effect on a decision is that a
+ * new leader learns that the master is no longer new.
  *
  * <p>It accounts for ranges of configuration epochs. An epoch that it does not account for was
  * begun by a monitor that keeps no history, or its entry was lost.
@@ -22,6 +23,7 @@ public record MasterHistory(long base, List<Change> changes) {
   public static final MasterHistory NONE = new MasterHistory(0, List.of());
 
   static final int MAX_CHANGES = 10;
+  private static final long NEVER_CHANGED_MILLIS = Long.MAX_VALUE / 4;
 
   /**
    * One change of the master.
@@ -102,6 +104,19 @@ public record MasterHistory(long base, List<Change> changes) {
 
   MasterHistory withoutOldest() {
     return new MasterHistory(changes.get(0).lastEpoch, changes.subList(1, changes.size()));
+  }
+
+  /**
+   * Returns for how long the master of this epoch has had its role at least, or 0 if that is not
+   * known. The result is as accurate as the clocks of this client and of the change's leader.
+   */
+  public long masterAgeMillis(long epoch, long wallSeconds) {
+    if (knownEpoch(changes.size()) != epoch) {
+      return 0;
+    }
+    return changes.isEmpty()
+        ? NEVER_CHANGED_MILLIS
+        : Math.max(0, wallSeconds - changes.get(changes.size() - 1).seconds - 1) * 1_000;
   }
 
   /** Returns the last epoch that the changes before this position account for. */

@@ -28,14 +28,14 @@ class HungAfterSimulationTest {
   }
 
   @Test
-  void aNewLeaderContinuesTheCountAfterItHasWaitedForHalfOfIt() {
+  void aNewLeaderContinuesTheCountAfterItHasWaitedForThreeSeconds() {
     play(
         0,
         (s, leader) -> {
           s.stop(s.node(0));
           s.clock.run(HUNG_AFTER - 1_000);
           leader.crash(true);
-          assertReplaced(s, HUNG_AFTER / 2, HUNG_AFTER / 2 + 3_000);
+          assertReplaced(s, 3_000, 5_000);
         });
   }
 
@@ -122,8 +122,9 @@ class HungAfterSimulationTest {
         });
   }
 
-  @Test
-  void aMasterIsNoLongerNewAfterDownAfterAlsoForTheNextLeader() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMasterIsNoLongerNewAfterDownAfterAlsoForTheNextLeader(boolean newClient) {
     play(
         0,
         (s, leader) -> {
@@ -131,7 +132,11 @@ class HungAfterSimulationTest {
           s.clock.run(DOWN_AFTER + 2_000);
           assertThat(s.world.master()).isSameAs(s.node(1));
           leader.crash(true);
-          s.clock.run(3_000);
+          if (newClient) {
+            s.world.clients.get(0).crash(true);
+            s.startClient();
+          }
+          s.clock.run(5_000);
           s.stop(s.node(1));
           assertReplaced(s, HUNG_AFTER, HUNG_AFTER + 2_000);
         });

@@ -114,7 +114,7 @@ final class SimClient extends Host {
             mayLead,
             Departures.ALL,
             clock.random.split()::nextLong,
-            new Author(toString(), () -> 0));
+            new Author(toString(), () -> clock.now / 1_000));
   }
 
   void configure(List<NodeAddress> nodes) {
