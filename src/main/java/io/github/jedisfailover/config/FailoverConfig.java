@@ -43,6 +43,7 @@ public final class FailoverConfig {
   private final boolean subscribeByReadFrom;
   private final boolean touchKeys;
   private final RetryPolicy retry;
+  private final boolean hasRetryRepeats;
   private final Boolean retryWrites; // null unless set
   private final String retryWritesKeyPrefix;
   private final TimeoutOrigin socketTimeoutOrigin;
@@ -64,15 +65,18 @@ public final class FailoverConfig {
     this.clientName = b.clientName == null ? b.masterName : b.clientName;
     this.nodes = b.nodes;
     this.clientConfig = b.clientConfigWithCommandTimeout();
-    this.poolConfig =
-        hasPreset(Preset.STANDARD)
-            ? UnsizedPoolConfig.sized(b.poolConfig, STANDARD_POOL_SIZE)
+    GenericObjectPoolConfig<Connection> pool =
+        hasPreset(Preset.RECOMMENDED)
+            ? UnsizedPoolConfig.forRecommended(b.poolConfig)
             : b.poolConfig;
+    this.poolConfig =
+        hasPreset(Preset.STANDARD) ? UnsizedPoolConfig.sized(pool, STANDARD_POOL_SIZE) : pool;
     this.readFrom = b.readFrom;
     this.consistency = b.consistency;
     this.subscribeByReadFrom = b.subscribeByReadFrom;
     this.touchKeys = b.touchKeys;
     this.retry = b.retry;
+    this.hasRetryRepeats = b.hasRetryRepeats;
     this.retryWrites = b.retryWrites;
     this.retryWritesKeyPrefix = b.retryWritesKeyPrefix;
     this.socketTimeoutOrigin = b.resolvedOrigin();
@@ -117,6 +121,7 @@ public final class FailoverConfig {
     copy.subscribeByReadFrom = subscribeByReadFrom;
     copy.touchKeys = touchKeys;
     copy.retry = retry;
+    copy.hasRetryRepeats = hasRetryRepeats;
     copy.retryWrites = retryWrites;
     copy.retryWritesKeyPrefix = retryWritesKeyPrefix;
     copy.socketTimeoutOrigin = socketTimeoutOrigin;
@@ -234,6 +239,16 @@ public final class FailoverConfig {
    */
   public RetryPolicy retry() {
     return retry;
+  }
+
+  /**
+   * Returns whether the application has chosen the classes of commands that are retried after an
+   * unknown outcome.
+   *
+   * @return {@code true} if {@code retry.repeats} was set, or if it differs from its default
+   */
+  public boolean hasRetryRepeats() {
+    return hasRetryRepeats || !retry.repeats().equals(RetryPolicy.DEFAULT.repeats());
   }
 
   /**
@@ -405,6 +420,7 @@ public final class FailoverConfig {
     private boolean subscribeByReadFrom;
     private boolean touchKeys = true;
     private RetryPolicy retry = RetryPolicy.DEFAULT;
+    private boolean hasRetryRepeats;
     private Boolean retryWrites;
     private String retryWritesKeyPrefix = "jedis-failover-sent-";
     private TimeoutOrigin socketTimeoutOrigin = TimeoutOrigin.DEFAULT;
@@ -637,6 +653,20 @@ public final class FailoverConfig {
      */
     public Builder retry(RetryPolicy policy) {
       this.retry = Objects.requireNonNull(policy, "retry");
+      return this;
+    }
+
+    /**
+     * Sets the {@link RetryPolicy#repeats() classes} of the current {@link #retry} policy, as the
+     * setting {@code retry.repeats} does. They then count as chosen, even if they are the default.
+     *
+     * @param kinds the classes of commands that are retried after an unknown outcome
+     * @return this builder
+     * @throws IllegalArgumentException if one of them is {@link SideEffect#NEVER}
+     */
+    public Builder retryRepeats(SideEffect... kinds) {
+      retry = retry.repeating(kinds);
+      hasRetryRepeats = true;
       return this;
     }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -24,6 +25,8 @@ import org.springframework.util.ReflectionUtils;
 @NullMarked
 record BootHealthTypes(String prefix, boolean reactive) {
   static final String BOOT_4 = "org.springframework.boot.health.contributor.";
+  private static final String LOSS =
+      "Boot's redis health check waits for a master during an outage";
 
   static BootHealthTypes of(String prefix, Object contributor) {
     return new BootHealthTypes(
@@ -43,6 +46,19 @@ record BootHealthTypes(String prefix, boolean reactive) {
 
   private Class<?> composite() {
     return type(reactive ? "CompositeReactiveHealthContributor" : "CompositeHealthContributor");
+  }
+
+  /** Returns the methods that this class calls. */
+  List<ExpectedMember> members() {
+    String kind = reactive ? "Reactive" : "";
+    String composite = prefix + "Composite" + kind + "HealthContributor";
+    return List.of(
+        ExpectedMember.method(prefix + kind + "HealthIndicator", "health", 0, LOSS),
+        ExpectedMember.method(prefix + "Health", "down", 0, LOSS),
+        ExpectedMember.method(prefix + "Health", "unknown", 0, LOSS),
+        ExpectedMember.method(prefix + "Health$Builder", "build", 0, LOSS),
+        ExpectedMember.method(composite, "getContributor", 1, LOSS),
+        ExpectedMember.method(composite, "fromMap", 1, LOSS));
   }
 
   boolean isIndicator(Object contributor) {

@@ -16,7 +16,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.util.StringUtils;
@@ -28,7 +27,7 @@ import redis.clients.jedis.UnifiedJedis;
  * client ignores. A lazy bean is checked when the application creates it.
  */
 @NullMarked
-final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingleton {
+final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingleton {
   private static final Logger log = LoggerFactory.getLogger(BypassWarnings.class);
   private static final Set<HostAndPort> DEFAULTS =
       Set.of(new HostAndPort("localhost", 6379), new HostAndPort("127.0.0.1", 6379));

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
@@ -14,7 +13,6 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
-import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -23,7 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
  * {@code @CachePut}, or delay a method's result.
  */
 @NullMarked
-final class CacheInterceptorReplacement implements BeanPostProcessor, PriorityOrdered {
+final class CacheInterceptorReplacement implements EarlyPostProcessor {
   /** Passes the call to {@code getCaches}, which Spring runs at the start of {@code execute}. */
   private static final ThreadLocal<@Nullable CachedCall> CALL = new ThreadLocal<>();
 
@@ -40,11 +38,6 @@ final class CacheInterceptorReplacement implements BeanPostProcessor, PriorityOr
   /** A post-processor must not create other beans early. */
   private static <T> SingletonSupplier<Optional<T>> lazily(BeanFactory beans, Class<T> type) {
     return SingletonSupplier.of(() -> beans.getBeanProvider(type).stream().findFirst());
-  }
-
-  @Override
-  public int getOrder() {
-    return LOWEST_PRECEDENCE;
   }
 
   @Override

@@ -13,7 +13,6 @@ import org.springframework.data.redis.cache.CacheStatisticsCollector;
 import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Mono;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -35,12 +34,6 @@ record CacheWriterRouting(
     CacheWorkers workers) {
   /** For {@code cacheable-fallback}, an older backlog is an outage, like a frozen server. */
   private static final Duration HEALTHY_BACKLOG = Duration.ofSeconds(1);
-
-  private static final Method EVICT =
-      Objects.requireNonNullElseGet(
-          ClassUtils.getMethodIfAvailable(
-              RedisCacheWriter.class, "evict", String.class, byte[].class),
-          () -> ClassUtils.getMethod(RedisCacheWriter.class, "remove", String.class, byte[].class));
 
   RedisCacheWriter asWriter() {
     return InterfaceProxy.of(
@@ -89,7 +82,7 @@ record CacheWriterRouting(
         target(arguments),
         inScope(
             optional, () -> queued.put(cache, key, (byte[]) arguments[2], (Duration) arguments[3])),
-        inScope(optional, () -> ReflectionUtils.invokeMethod(EVICT, queued, cache, key)));
+        inScope(optional, () -> SpringMembers.EVICT.of(queued, cache, key)));
   }
 
   private static Runnable inScope(boolean failFast, Runnable command) {

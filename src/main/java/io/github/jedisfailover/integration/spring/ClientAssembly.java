@@ -65,16 +65,21 @@ final class ClientAssembly {
         note = "\n" + service.get();
         return startOn(service.get(), customizers);
       }
-      JedisClientConfig connections = defaults.connections(details == null);
-      RedisFailover.Builder builder = defaults.builder(connections, values.all());
-      if (properties.hasAdoptedSentinels()) {
-        builder.sentinelClientConfig(tlsOf(connections));
-      }
       if (details != null) {
         take(details);
+      }
+      JedisClientConfig connections = defaults.connections(details == null);
+      RedisFailover.Builder builder = defaults.builder(connections, values.all());
+      builder.sentinelClientConfig(
+          defaults.withDefaultUser(
+              properties.hasAdoptedSentinels()
+                  ? tlsOf(connections)
+                  : DefaultJedisClientConfig.builder().build(),
+              values.all().containsKey("sentinelPassword")));
+      if (details != null) {
         details.addressMapper().ifPresent(builder::addressMapper);
       }
-      builder.settings(values.all());
+      builder.settings(defaults.withDefaultMonitorUser(values.all()));
       customizers.forEach(c -> c.customize(builder));
       return details == null ? builder.build() : buildOrUseStaticNodes(builder);
     } catch (IllegalArgumentException e) {

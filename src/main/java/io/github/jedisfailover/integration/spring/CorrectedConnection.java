@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.integration.spring.QueuedResults.Conversion;
 import io.github.jedisfailover.internal.base.jedis.CommandEdit;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.springframework.data.redis.connection.RedisScriptingCommands;
 import org.springframework.data.redis.connection.RedisServerCommands;
 import org.springframework.data.redis.connection.RedisSetCommands;
 import org.springframework.data.redis.connection.RedisStreamCommands;
+import org.springframework.data.redis.connection.RedisStringCommands;
 import org.springframework.data.redis.connection.RedisZSetCommands;
 import org.springframework.util.Assert;
 import redis.clients.jedis.Jedis;
@@ -75,8 +77,20 @@ abstract class CorrectedConnection extends TranslatingConnection {
   }
 
   @Override
+  public @Nullable Object execute(String command, byte[]... arguments) {
+    if (!translation.imitatesLettuce() || command == null || arguments == null) {
+      return super.execute(command, arguments);
+    }
+    byte[][] values = NullValues.orEmpty(arguments);
+    return command.regionMatches(true, 0, "B", 0, 1)
+        ? SpringCalls.POP.marked(() -> super.execute(command, values))
+        : super.execute(command, values);
+  }
+
+  @Override
   @SuppressWarnings("NullAway") // A queued command returns null.
-  public Long publish(byte[] channel, byte[] message) {
+  public Long publish(byte[] channel, byte[] given) {
+    byte[] message = translation.imitatesLettuce() ? NullValues.orEmpty(given) : given;
     return isBatching()
         ? (Long) execute("PUBLISH", channel, message)
         : super.publish(channel, message);
@@ -133,6 +147,14 @@ abstract class CorrectedConnection extends TranslatingConnection {
   @Override
   public RedisStreamCommands streamCommands() {
     return DriverRules.apply(RedisStreamCommands.class, super.streamCommands(), this);
+  }
+
+  /** Only an application that comes from Lettuce needs a rule for these frequent commands. */
+  @Override
+  public RedisStringCommands stringCommands() {
+    return translation.imitatesLettuce()
+        ? DriverRules.apply(RedisStringCommands.class, super.stringCommands(), this)
+        : super.stringCommands();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.RedisGeoCommands.GeoCommandArgs;
 import org.springframework.data.redis.connection.RedisGeoCommands.GeoRadiusCommandArgs.Flag;
 import org.springframework.data.redis.connection.RedisStreamCommands;
@@ -37,8 +38,8 @@ record DriverRules(
 
   private @Nullable Object run() {
     return switch (method.getName()) {
-      case "eval", "evalSha" -> script();
       case "geoSearch", "geoSearchStore" -> geoSearch();
+      case "hGetAll" -> OrderedHash.IS_NEEDED ? orderedHash() : original();
       case "keys" -> keys();
       case "scan" -> TranslatingCursor.open(this::withIntCounts, connection, !namesMarkers());
       case "hScan", "sScan", "zScan" ->
@@ -51,15 +52,48 @@ record DriverRules(
       // Spring Data would parse this reply itself, and knows only RESP2.
       case "getConfig" ->
           connection.send(ServerReplies::config, "CONFIG", bytes("GET"), bytes(arguments[0]));
-      default -> original();
+      default -> method.getName().startsWith("eval") ? script() : original();
     };
   }
 
-  /** A stream listener survives a failover only with the mark. See {@link SpringCalls}. */
   private @Nullable Object original() {
-    return driver instanceof RedisStreamCommands
-        ? SpringCalls.STREAM.marked(() -> ReflectionUtils.invokeMethod(method, driver, arguments))
-        : ReflectionUtils.invokeMethod(method, driver, arguments);
+    try {
+      return marked();
+    } catch (DataAccessException e) {
+      if (connection.translation.imitatesLettuce()
+          && NullValues.mayHaveCaused(e)
+          && NullValues.replaceIn(arguments, method)) {
+        return marked();
+      }
+      throw e;
+    }
+  }
+
+  /** A consumer survives a failover only with its mark. See {@link SpringCalls}. */
+  private @Nullable Object marked() {
+    if (driver instanceof RedisStreamCommands) {
+      return SpringCalls.STREAM.marked(this::invoke);
+    }
+    // The client decides whether the command is a blocking pop.
+    boolean mayPop = method.getName().charAt(0) == 'b' && connection.translation.imitatesLettuce();
+    return mayPop ? SpringCalls.POP.marked(this::invoke) : invoke();
+  }
+
+  private @Nullable Object invoke() {
+    return ReflectionUtils.invokeMethod(method, driver, arguments);
+  }
+
+  /** Before Spring Data 4.1, an edit cannot replace the builder of a queued command. */
+  private @Nullable Object orderedHash() {
+    if (!connection.defersReplies() || connection instanceof FailoverConnection) {
+      return connection.edited(OrderedHash::asReplyOf, this::original);
+    }
+    if (!(arguments[0] instanceof byte[] key) || !QueuedResults.areAccessible()) {
+      return original();
+    }
+    connection.execute("HGETALL", key);
+    QueuedResults.convertLast(connection, true, raw -> OrderedHash::of);
+    return null;
   }
 
   private @Nullable Object withIntCounts() {
@@ -87,7 +121,7 @@ record DriverRules(
   }
 
   private @Nullable Object script() {
-    if (!(arguments[1] instanceof ReturnType declared)) {
+    if (arguments.length < 2 || !(arguments[1] instanceof ReturnType declared)) {
       return original();
     }
     ScriptReplies replies = new ScriptReplies(declared, connection.translation.compatibility());
@@ -111,9 +145,9 @@ record DriverRules(
 
   private @Nullable Object streamRead() {
     if (!connection.defersReplies()) {
-      return connection.edited(CommandEdits::withReadableEntries, this::original);
+      return connection.edited(CommandEdits::withReadableEntries, this::withIntCounts);
     }
-    original();
+    withIntCounts();
     QueuedResults.convertLast(
         connection, spring -> reply -> spring.apply(CommandEdits.readableEntries(reply)));
     return null;

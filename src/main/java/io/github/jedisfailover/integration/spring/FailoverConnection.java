@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.internal.base.jedis.CommandBuilders;
 import io.github.jedisfailover.internal.base.jedis.CommandEdit;
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
@@ -98,7 +99,7 @@ final class FailoverConnection extends CorrectedConnection {
 
   @Override
   void edit(@Nullable CommandEdit next) {
-    edit = next;
+    edit = CommandBuilders.areAccessible() ? next : null;
   }
 
   @Override

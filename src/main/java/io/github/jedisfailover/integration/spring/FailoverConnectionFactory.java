@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.base.jedis.CommandBuilders;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
 
   private final UnifiedJedis client;
   private final AtomicBoolean warned = new AtomicBoolean();
+  private final LettuceHabits habits = new LettuceHabits();
   private volatile boolean wasStopped;
   private volatile boolean initializing;
   private volatile Compatibility compatibility = Compatibility.JEDIS;
@@ -67,7 +69,9 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
     this.client = Objects.requireNonNull(client, "client");
     if (TAKES_CLIENT) {
       setUseUnifiedJedis(false); // or its start would make a client of its own
+      CommandBuilders.areAccessible(); // A warning belongs to the application's start.
     }
+    QueuedResults.areAccessible();
   }
 
   /**
@@ -88,6 +92,9 @@ public class FailoverConnectionFactory extends JedisConnectionFactory {
         TAKES_CLIENT
             ? new FailoverConnection(used, translation)
             : new JedisObjectConnection(new JedisOverClient(used), translation);
+    if (translation.imitatesLettuce()) {
+      connection.reportTo(habits);
+    }
     if (Proxies.isDynamic(client)) {
       ClientAccess.of(target).ifPresent(connection::failSubscriptionsAfter);
     }

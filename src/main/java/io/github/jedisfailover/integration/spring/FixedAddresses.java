@@ -25,7 +25,7 @@ final class FixedAddresses {
   /** Returns no address for a client that looks up the master, and for any other kind of bean. */
   static List<HostAndPort> of(@Nullable Object bean) {
     if (REDISSON_TYPE != null && REDISSON_TYPE.isInstance(bean)) {
-      return ofRedisson(REDISSON_TYPE, bean);
+      return ofRedisson(SpringMembers.REDISSON_CONFIG.of(bean));
     }
     if (!(bean instanceof RedisConnectionFactory) || bean instanceof FailoverConnectionFactory) {
       return List.of();
@@ -39,13 +39,13 @@ final class FixedAddresses {
       return ofLettuce(lettuce);
     }
     return REDISSON_FACTORY.equals(bean.getClass().getName())
-        ? of(Reflective.field(bean, "redisson"))
+        ? of(SpringMembers.REDISSON_OF_FACTORY.of(bean))
         : List.of();
   }
 
   private static List<HostAndPort> ofLettuce(LettuceConnectionFactory factory) {
     // This configuration has no getter, and Lettuce checks the roles of its nodes only once.
-    if (Reflective.field(factory, "configuration")
+    if (SpringMembers.LETTUCE_CONFIGURATION.of(factory)
         instanceof RedisStaticMasterReplicaConfiguration fixed) {
       return fixed.getNodes().stream()
           .map(node -> new HostAndPort(node.getHostName(), node.getPort()))
@@ -58,11 +58,10 @@ final class FixedAddresses {
         : List.of(new HostAndPort(factory.getHostName(), factory.getPort()));
   }
 
-  private static List<HostAndPort> ofRedisson(Class<?> type, @Nullable Object client) {
+  private static List<HostAndPort> ofRedisson(@Nullable Object config) {
     return Stream.of(
-            Reflective.get(type, client, "getConfig", "getSingleServerConfig", "getAddress"),
-            Reflective.get(
-                type, client, "getConfig", "getMasterSlaveServersConfig", "getMasterAddress"))
+            SpringMembers.SINGLE_ADDRESS.of(SpringMembers.SINGLE_SERVER.of(config)),
+            SpringMembers.MASTER_ADDRESS.of(SpringMembers.FIXED_SERVERS.of(config)))
         .filter(Objects::nonNull)
         // java.net.URI rejects host names with underscores, which Docker Compose allows.
         .map(uri -> String.valueOf(uri).replaceFirst("^.*(@|://)", "").replaceFirst("[/?].*", ""))

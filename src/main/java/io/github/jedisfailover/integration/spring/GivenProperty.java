@@ -36,6 +36,10 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
           "org.springframework.boot.env.PropertySourceInfo",
           "org.springframework.boot.origin.OriginLookup");
 
+  /** The one of these types that has the prefix in this version of Boot. */
+  static final String PREFIXED_SOURCE =
+      PREFIXED_SOURCES.get(Reflective.type(PREFIXED_SOURCES.get(0)).isPresent() ? 0 : 1);
+
   private static final Pattern PREFIX = Pattern.compile("(?i)^jedis[-_]?failover[._]");
   private static final Pattern INDEX = Pattern.compile("[_.\\[](\\d+)[_\\]]?$");
 
@@ -106,11 +110,9 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
 
   /** Returns the application's {@code environmentPrefix} with its separator, if it applies. */
   String applicationPrefix() {
-    return PREFIXED_SOURCES.stream()
-        .flatMap(name -> Reflective.type(name).stream())
+    return Reflective.type(PREFIXED_SOURCE)
         .filter(type -> isVariable() && type.isInstance(source))
-        .findFirst()
-        .map(type -> Reflective.get(type, source, "getPrefix"))
+        .map(type -> SpringMembers.ENVIRONMENT_PREFIX.of(source))
         .map(prefix -> prefix + "_")
         .orElse("");
   }

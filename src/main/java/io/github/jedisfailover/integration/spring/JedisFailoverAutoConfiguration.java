@@ -103,13 +103,15 @@ public final class JedisFailoverAutoConfiguration {
             ? assembly.restart(details.getIfAvailable(), changes)
             : assembly.start(details.getIfAvailable(), changes);
     BootTimeout timeout = BootTimeout.in(binder);
+    boolean recommended = ClientAccess.usesRecommendedPreset(failover.failoverClient());
     timeout
-        .warning(
-            current.values().all(),
-            failover.settings().callTimeout(),
-            ClientAccess.usesRecommendedPreset(failover.failoverClient()))
+        .warning(current.values().all(), failover.settings().callTimeout(), recommended)
         .filter(warnings::add)
         .ifPresent(log::warn);
+    if (!recommended) {
+      new BootPool(binder)
+          .warningsWithoutPreset().stream().filter(warnings::add).forEach(log::warn);
+    }
     if (factory != null) {
       factory.setCompatibility(timeout.compatibility()); // It outlives a refreshed client.
     }

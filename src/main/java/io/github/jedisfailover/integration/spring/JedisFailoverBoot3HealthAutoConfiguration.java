@@ -7,7 +7,6 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -37,14 +36,14 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
   JedisFailoverBoot3HealthAutoConfiguration() {}
 
   @Bean
-  static BeanPostProcessor jedisFailoverOverallHealth(
+  static EarlyPostProcessor jedisFailoverOverallHealth(
       ConfigurableListableBeanFactory beans, Environment environment) {
     return new OverallHealth(beans, environment);
   }
 
   @Bean
   @ConditionalOnClass(name = AotClientCheck.FACTORY)
-  static BeanPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
+  static EarlyPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
     return new RedisHealthLimit(beans, Boot3Health.PACKAGE);
   }
 

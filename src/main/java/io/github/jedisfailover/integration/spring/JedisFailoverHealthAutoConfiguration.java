@@ -2,7 +2,6 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -35,14 +34,14 @@ public final class JedisFailoverHealthAutoConfiguration
   }
 
   @Bean
-  static BeanPostProcessor jedisFailoverOverallHealth(
+  static EarlyPostProcessor jedisFailoverOverallHealth(
       ConfigurableListableBeanFactory beans, Environment environment) {
     return new OverallHealth(beans, environment);
   }
 
   @Bean
   @ConditionalOnClass(name = AotClientCheck.FACTORY)
-  static BeanPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
+  static EarlyPostProcessor jedisFailoverRedisHealthLimit(ConfigurableListableBeanFactory beans) {
     return new RedisHealthLimit(beans, BootHealthTypes.BOOT_4);
   }
 

@@ -4,8 +4,10 @@ import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisStreamCommands.XPendingOptions;
+import org.springframework.data.redis.connection.stream.StreamReadOptions;
 import org.springframework.data.redis.core.KeyScanOptions;
 import org.springframework.data.redis.core.ScanOptions;
+import org.springframework.util.ClassUtils;
 
 /**
  * Lowers a count to the range of Jedis' {@code int} parameters. Applications pass {@code
@@ -27,6 +29,9 @@ final class LargeCounts {
     }
     if (argument instanceof XPendingOptions options && isLarge(options.getCount())) {
       return limitedPending(options);
+    }
+    if (argument instanceof StreamReadOptions options && isLarge(options.getCount())) {
+      return options.count(MOST);
     }
     return argument;
   }
@@ -51,8 +56,13 @@ final class LargeCounts {
     if (options.getConsumerName() != null) {
       copy = copy.consumer(options.getConsumerName());
     }
-    // Spring Data has this option since 4.0.
-    return Reflective.get(XPendingOptions.class, options, "getMinIdleTime") instanceof Duration idle
+    if (!ClassUtils.hasMethod(XPendingOptions.class, "minIdleTime", Duration.class)) {
+      return copy; // Spring Data has this option since 4.0.
+    }
+    if (!SpringMembers.MIN_IDLE_TIME.exists()) {
+      return options;
+    }
+    return SpringMembers.MIN_IDLE_TIME.of(options) instanceof Duration idle
         ? copy.minIdleTime(idle)
         : copy;
   }

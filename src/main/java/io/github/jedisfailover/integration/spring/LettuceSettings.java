@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -22,16 +23,25 @@ final class LettuceSettings {
 
   /** Boot would accept these properties silently, although they have no effect. */
   static void warnOfThoseIn(Environment environment) {
-    List<String> names = namesIn(environment);
+    Binder binder = Binder.get(environment);
+    List<String> names = new ArrayList<>(namesIn(environment));
+    if (new BootPool(binder).hasLargeLettucePool()) {
+      names.removeIf(name -> name.matches("(?i).*lettuce.pool.max.?active"));
+    }
+    String pool =
+        CompatibilitySetting.in(binder) == Compatibility.LETTUCE
+            ? "jedis-failover.pool"
+            : "spring.data.redis.jedis.pool or jedis-failover.pool";
     if (ReactiveSetting.isEnabled(environment) && !names.isEmpty()) {
       log.warn(
-          "The properties {} have no effect. Reactive commands share one connection to the master, and blocking calls use the pool of spring.data.redis.jedis.pool or jedis-failover.pool.",
-          names);
+          "The properties {} have no effect. Reactive commands share one connection to the master, and blocking calls use the pool of {}.",
+          names,
+          pool);
     } else if (!names.isEmpty()) {
       log.warn(
-          "The properties {} have no effect because this client uses Jedis, not Lettuce. Configure"
-              + " its pool with spring.data.redis.jedis.pool or jedis-failover.pool.",
-          names);
+          "The properties {} have no effect because this client uses Jedis, not Lettuce. Configure its pool with {}.",
+          names,
+          pool);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.integration.spring.internal.Proxies;
-import java.lang.reflect.Field;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.NullMarked;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Gives a listener container on this library's factory {@link SubscriptionThreads}, unless it has a
@@ -17,35 +15,19 @@ import org.springframework.util.ReflectionUtils;
  * which may then have no thread left for the messages.
  */
 @NullMarked
-final class ListenerContainerCustomizer implements DestructionAwareBeanPostProcessor {
-  // The container has no getters for its executors.
-  private final @Nullable Field subscriptions = field("subscriptionExecutor");
-  private final @Nullable Field tasks = field("taskExecutor");
-
-  private static @Nullable Field field(String name) {
-    Field field =
-        ReflectionUtils.findField(RedisMessageListenerContainer.class, name, Executor.class);
-    if (field != null) {
-      ReflectionUtils.makeAccessible(field);
-    }
-    return field;
-  }
-
-  private static @Nullable Executor executor(@Nullable Field field, Object container) {
-    return field == null ? null : (Executor) ReflectionUtils.getField(field, container);
-  }
-
+final class ListenerContainerCustomizer
+    implements EarlyPostProcessor, DestructionAwareBeanPostProcessor {
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof RedisMessageListenerContainer container
-        && subscriptions != null
-        && tasks != null
-        && executor(subscriptions, container) == null
+        && SpringMembers.SUBSCRIPTION_EXECUTOR.exists()
+        && SpringMembers.TASK_EXECUTOR.exists()
+        && SpringMembers.SUBSCRIPTION_EXECUTOR.of(container) == null
         && mayBeOurs(container.getConnectionFactory())) {
       container.setSubscriptionExecutor(
           new SubscriptionThreads(
               name,
-              () -> Objects.requireNonNull(executor(tasks, container)),
+              () -> (Executor) Objects.requireNonNull(SpringMembers.TASK_EXECUTOR.of(container)),
               () ->
                   DerivedFactory.isOurs(Objects.requireNonNull(container.getConnectionFactory()))));
     }
@@ -65,7 +47,7 @@ final class ListenerContainerCustomizer implements DestructionAwareBeanPostProce
   @Override
   public void postProcessBeforeDestruction(Object bean, String name) {
     if (requiresDestruction(bean)
-        && executor(subscriptions, bean) instanceof SubscriptionThreads threads) {
+        && SpringMembers.SUBSCRIPTION_EXECUTOR.of(bean) instanceof SubscriptionThreads threads) {
       threads.interrupt();
     }
   }

@@ -15,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
@@ -26,7 +25,7 @@ import org.springframework.core.env.Environment;
  * or {@code jedis.failover}. Boot ignores them, so the application may run without failover.
  */
 @NullMarked
-final class MisplacedSettings implements BeanFactoryPostProcessor, BeanPostProcessor {
+final class MisplacedSettings implements BeanFactoryPostProcessor, EarlyPostProcessor {
   private static final Logger log = LoggerFactory.getLogger(MisplacedSettings.class);
 
   /** An index follows the library's name if the YAML block was written as a list. */

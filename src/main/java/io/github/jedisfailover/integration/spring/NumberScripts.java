@@ -4,7 +4,6 @@ import io.github.jedisfailover.integration.spring.internal.Proxies;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.ReturnType;
 import org.springframework.data.redis.core.RedisTemplate;
@@ -19,7 +18,7 @@ import org.springframework.data.redis.serializer.RedisSerializer;
  * executor that converts the text for {@code Long}, and leaves all other classes as they are.
  */
 @NullMarked
-final class NumberScripts implements BeanPostProcessor {
+final class NumberScripts implements EarlyPostProcessor {
   private static final String EXECUTOR = DefaultScriptExecutor.class.getName();
 
   /** The executor is among these frames, also behind the proxies of a connection. */
@@ -35,8 +34,8 @@ final class NumberScripts implements BeanPostProcessor {
 
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
-    if (bean instanceof RedisTemplate<?, ?> template) {
-      Object executor = Reflective.field(template, "scriptExecutor");
+    if (bean instanceof RedisTemplate<?, ?> template && SpringMembers.SCRIPT_EXECUTOR.exists()) {
+      Object executor = SpringMembers.SCRIPT_EXECUTOR.of(template);
       if (executor == null || executor.getClass() == DefaultScriptExecutor.class) {
         install(template);
       }

@@ -10,7 +10,6 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.env.Environment;
@@ -26,7 +25,7 @@ import redis.clients.jedis.UnifiedJedis;
  * refresh has selected the preset. Thread-safe.
  */
 @NullMarked
-final class OverallHealth implements BeanPostProcessor {
+final class OverallHealth implements EarlyPostProcessor {
   private static final String AGGREGATOR = "healthStatusAggregator";
   private static final String DEGRADED = "DEGRADED";
 

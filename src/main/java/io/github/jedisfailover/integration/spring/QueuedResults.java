@@ -1,19 +1,14 @@
 package io.github.jedisfailover.integration.spring;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.data.redis.connection.FutureResult;
-import org.springframework.data.redis.connection.jedis.JedisConnection;
-import org.springframework.util.ReflectionUtils;
-import redis.clients.jedis.Response;
 
 /**
  * Changes how Spring Data converts the reply to a command in a pipeline or transaction. Spring has
@@ -22,14 +17,13 @@ import redis.clients.jedis.Response;
  */
 @NullMarked
 final class QueuedResults {
-  private static final String RESULT = JedisConnection.class.getPackageName() + ".JedisResult";
-
-  private static final @Nullable Field PIPELINE = field("pipelinedResults");
-  private static final @Nullable Field TRANSACTION = field("txResults");
-  private static final @Nullable Constructor<?> CONSTRUCTOR =
-      Reflective.type(RESULT).map(QueuedResults::constructor).orElse(null);
-
   private QueuedResults() {}
+
+  static boolean areAccessible() {
+    return SpringMembers.PIPELINE_RESULTS.exists()
+        && SpringMembers.TRANSACTION_RESULTS.exists()
+        && SpringMembers.NEW_RESULT.exists();
+  }
 
   /** Converts a reply, which is null for nil. */
   interface Conversion extends UnaryOperator<@Nullable Object> {}
@@ -48,10 +42,12 @@ final class QueuedResults {
   @SuppressWarnings("unchecked") // The list contains the type that the constructor creates.
   static void convertLast(
       CorrectedConnection connection, boolean converts, Function<Conversion, Conversion> change) {
-    Field field = connection.isQueueing() ? TRANSACTION : PIPELINE;
-    if (field == null
-        || CONSTRUCTOR == null
-        || !(ReflectionUtils.getField(field, connection) instanceof List<?> results)) {
+    ExpectedMember field =
+        connection.isQueueing()
+            ? SpringMembers.TRANSACTION_RESULTS
+            : SpringMembers.PIPELINE_RESULTS;
+    if (!SpringMembers.NEW_RESULT.exists() || !(field.of(connection) instanceof List<?> results)) {
+      field.reportLoss();
       return;
     }
     int position = results.size() - 1;
@@ -60,25 +56,7 @@ final class QueuedResults {
     ((List<Object>) results)
         .set(
             position,
-            BeanUtils.instantiateClass(
-                CONSTRUCTOR, last.getResultHolder(), adapter, converts, adapter));
-  }
-
-  private static @Nullable Field field(String name) {
-    Field field = ReflectionUtils.findField(JedisConnection.class, name);
-    if (field != null) {
-      ReflectionUtils.makeAccessible(field);
-    }
-    return field;
-  }
-
-  private static @Nullable Constructor<?> constructor(Class<?> type) {
-    try {
-      return ReflectionUtils.accessibleConstructor(
-          type, Response.class, Supplier.class, boolean.class, Converter.class);
-    } catch (NoSuchMethodException e) {
-      return null;
-    }
+            SpringMembers.NEW_RESULT.call(last.getResultHolder(), adapter, converts, adapter));
   }
 
   /** Spring calls the supplier for nil, and also after the converter has returned null. */

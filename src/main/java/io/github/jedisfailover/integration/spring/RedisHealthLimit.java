@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
@@ -23,7 +23,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
  * factories. Their {@code INFO} waits for a master, and would block the whole health endpoint.
  */
 @NullMarked
-final class RedisHealthLimit implements BeanPostProcessor {
+final class RedisHealthLimit implements EarlyPostProcessor {
   private static final String BEAN = "redisHealthContributor";
   private static final List<String> CLIENT_TYPES =
       List.of(
@@ -45,6 +45,9 @@ final class RedisHealthLimit implements BeanPostProcessor {
       return bean;
     }
     BootHealthTypes types = BootHealthTypes.of(healthPackage, bean);
+    if (!types.members().stream().allMatch(ExpectedMember::exists)) {
+      return bean;
+    }
     List<String> factories =
         namesOf(
             types.reactive() ? ReactiveRedisConnectionFactory.class : RedisConnectionFactory.class);

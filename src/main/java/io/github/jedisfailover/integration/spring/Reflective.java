@@ -1,17 +1,13 @@
 package io.github.jedisfailover.integration.spring;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * Reads members of types that this library cannot name, or that differ between versions. {@link
- * SpringHints} must register each of them.
- */
+/** Finds optional types and fields. {@link SpringMembers} has those that must exist. */
 @NullMarked
 final class Reflective {
   private Reflective() {}
@@ -23,26 +19,7 @@ final class Reflective {
         : Optional.empty();
   }
 
-  /**
-   * Calls a chain of getters, each on the declared result type of the previous one. Returns {@code
-   * null} if a value is {@code null} or a getter does not exist.
-   */
-  static @Nullable Object get(Class<?> type, @Nullable Object target, String... getters) {
-    Class<?> owner = type;
-    Object value = target;
-    for (String getter : getters) {
-      Method method = value == null ? null : ReflectionUtils.findMethod(owner, getter);
-      if (method == null) {
-        return null;
-      }
-      ReflectionUtils.makeAccessible(method);
-      value = ReflectionUtils.invokeMethod(method, value);
-      owner = method.getReturnType();
-    }
-    return value;
-  }
-
-  /** Returns {@code null} if the field does not exist. */
+  /** Reads a field that the target need not have. Returns {@code null} if it does not. */
   static @Nullable Object field(Object target, String name) {
     Field field = ReflectionUtils.findField(target.getClass(), name);
     if (field == null) {

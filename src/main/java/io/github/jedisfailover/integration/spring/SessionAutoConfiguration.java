@@ -4,8 +4,6 @@ import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.lang.reflect.Method;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -15,7 +13,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Makes Spring Session read from the master, unless the application gives it a factory. A lagging
@@ -37,27 +34,26 @@ final class SessionAutoConfiguration {
   SessionAutoConfiguration() {}
 
   @Bean
-  static BeanPostProcessor jedisFailoverSessionReads(ConfigurableListableBeanFactory beans) {
+  static EarlyPostProcessor jedisFailoverSessionReads(ConfigurableListableBeanFactory beans) {
     Class<?> type = ClassUtils.resolveClassName(CONFIGURATION, beans.getBeanClassLoader());
-    return new BeanPostProcessor() {
+    return new EarlyPostProcessor() {
       @Override
       public Object postProcessBeforeInitialization(Object bean, String name) {
         RedisConnectionFactory ours =
             type.isInstance(bean)
                 ? beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique()
                 : null;
-        if (ours != null && DerivedFactory.isOurs(ours)) {
+        if (ours != null
+            && DerivedFactory.isOurs(ours)
+            && SpringMembers.SESSION_FACTORY.resolve().orElse(null) instanceof Method setter) {
           // This public setter takes the application's qualified factory, and then the fallback.
-          Method setter =
-              ClassUtils.getMethod(
-                  type, "setRedisConnectionFactory", ObjectProvider.class, ObjectProvider.class);
           Object qualified =
               beans.resolveDependency(
                   new DependencyDescriptor(new MethodParameter(setter, 0), false), name);
           Object fallback =
               new StaticListableBeanFactory(Map.of("sessions", DerivedFactory.atMaster(ours)))
                   .getBeanProvider(RedisConnectionFactory.class);
-          ReflectionUtils.invokeMethod(setter, bean, qualified, fallback);
+          SpringMembers.SESSION_FACTORY.of(bean, qualified, fallback);
         }
         return bean;
       }

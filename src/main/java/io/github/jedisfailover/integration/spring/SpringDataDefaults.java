@@ -2,18 +2,16 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.internal.base.jedis.UnsizedPoolConfig;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
-import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslOptions;
 import org.springframework.util.StringUtils;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
@@ -26,6 +24,7 @@ import redis.clients.jedis.RedisProtocol;
  */
 final class SpringDataDefaults {
   private static final String PREFIX = "spring.data.redis.";
+  private static final String DEFAULT_USER = "default";
 
   private final Binder properties;
   private final SpringDataDetails details;
@@ -120,7 +119,9 @@ final class SpringDataDefaults {
   /** Returns a builder with Boot's properties, which the settings and customizers can override. */
   RedisFailover.Builder builder(JedisClientConfig connections, Map<String, Object> settings) {
     RedisFailover.Builder builder =
-        RedisFailover.builder().clientConfig(connections).poolConfig(pool());
+        RedisFailover.builder()
+            .clientConfig(withDefaultUser(connections, settings.containsKey("password")))
+            .poolConfig(new BootPool(properties).config());
     if (timeout.compatibility() == Compatibility.LETTUCE) {
       return builder.commandTimeout(timeout.commandTimeout(settings)).readFrom(ReadFrom.MASTER);
     }
@@ -131,16 +132,34 @@ final class SpringDataDefaults {
     return builder;
   }
 
-  private GenericObjectPoolConfig<Connection> pool() {
-    UnsizedPoolConfig config = new UnsizedPoolConfig(); // Its defaults are also Boot's.
-    ifSet("jedis.pool.max-active", Integer.class, config::setMaxTotal);
-    ifSet("jedis.pool.max-idle", Integer.class, config::setMaxIdle);
-    ifSet("jedis.pool.min-idle", Integer.class, config::setMinIdle);
-    ifSet("jedis.pool.max-wait", Duration.class, config::setMaxWait);
-    ifSet(
-        "jedis.pool.time-between-eviction-runs",
-        Duration.class,
-        config::setTimeBetweenEvictionRuns);
-    return config;
+  /**
+   * Lettuce authenticates as this user, which accepts any password on a server that has none. The
+   * form of {@code AUTH} without a user fails there.
+   *
+   * @param hasPassword whether a setting supplies a password for this login
+   */
+  JedisClientConfig withDefaultUser(JedisClientConfig login, boolean hasPassword) {
+    boolean needed =
+        timeout.compatibility() == Compatibility.LETTUCE
+            && login.getUser() == null
+            && (hasPassword || login.getPassword() != null);
+    if (!needed) {
+      return login;
+    }
+    return DefaultJedisClientConfig.builder()
+        .from(login)
+        .credentialsProvider(null)
+        .user(DEFAULT_USER)
+        .password(login.getPassword())
+        .build();
+  }
+
+  /** Does the same for the monitor's own password. */
+  Map<String, Object> withDefaultMonitorUser(Map<String, Object> settings) {
+    Map<String, Object> all = new LinkedHashMap<>(settings);
+    if (timeout.compatibility() == Compatibility.LETTUCE && all.containsKey("monitorPassword")) {
+      all.putIfAbsent("monitorUser", DEFAULT_USER);
+    }
+    return all;
   }
 }

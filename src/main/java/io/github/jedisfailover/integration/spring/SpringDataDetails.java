@@ -59,15 +59,15 @@ record SpringDataDetails(
     if (type == null || details == null) {
       return new SpringDataDetails(Source.PROPERTIES, null, null, null, null, null, bundles);
     }
-    Object ofNode =
-        Reflective.get(type, details, "getStandalone", "getSslBundle"); // Boot 3 has it.
+    Object server = SpringMembers.STANDALONE.of(details);
     return new SpringDataDetails(
         sourceOf(details, beans),
-        addressOf(type, details),
-        (String) Reflective.get(type, details, "getUsername"),
-        (String) Reflective.get(type, details, "getPassword"),
-        (Integer) Reflective.get(type, details, "getStandalone", "getDatabase"),
-        (SslBundle) (ofNode == null ? Reflective.get(type, details, "getSslBundle") : ofNode),
+        addressOf(server),
+        (String) SpringMembers.USERNAME.of(details),
+        (String) SpringMembers.PASSWORD.of(details),
+        (Integer) SpringMembers.DATABASE.of(server),
+        (SslBundle)
+            SpringMembers.SSL_BUNDLE.of(SpringMembers.hasBundleInDetails() ? details : server),
         bundles);
   }
 
@@ -86,9 +86,9 @@ record SpringDataDetails(
         .flatMap(Stream::of);
   }
 
-  private static @Nullable HostAndPort addressOf(Class<?> type, Object details) {
-    return Reflective.get(type, details, "getStandalone", "getHost") instanceof String host
-            && Reflective.get(type, details, "getStandalone", "getPort") instanceof Integer port
+  private static @Nullable HostAndPort addressOf(@Nullable Object server) {
+    return SpringMembers.HOST.of(server) instanceof String host
+            && SpringMembers.PORT.of(server) instanceof Integer port
         ? new HostAndPort(host, port < 0 ? Protocol.DEFAULT_PORT : port) // A URL may have no port.
         : null;
   }

@@ -70,6 +70,7 @@ final class SpringHints implements RuntimeHintsRegistrar {
           CONNECTION + "RedisServerCommands",
           CONNECTION + "RedisSetCommands",
           CONNECTION + "RedisStreamCommands",
+          CONNECTION + "RedisStringCommands",
           CONNECTION + "RedisZSetCommands");
 
   /** These types are only looked up by name. */

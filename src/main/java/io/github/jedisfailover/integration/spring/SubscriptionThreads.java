@@ -11,7 +11,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.util.CustomizableThreadCreator;
 
 /**
@@ -62,7 +64,13 @@ final class SubscriptionThreads implements Executor {
 
   /** Messages are dispatched from the subscription, so listeners get their context from it. */
   private static Runnable decorate(Runnable subscription, Executor executor) {
-    return Reflective.field(executor, "taskDecorator") instanceof TaskDecorator decorator
+    Object configured =
+        executor instanceof SimpleAsyncTaskExecutor
+            ? SpringMembers.SIMPLE_DECORATOR.of(executor)
+            : executor instanceof ThreadPoolTaskExecutor
+                ? SpringMembers.POOL_DECORATOR.of(executor)
+                : Reflective.field(executor, "taskDecorator");
+    return configured instanceof TaskDecorator decorator
         ? decorator.decorate(subscription)
         : subscription;
   }

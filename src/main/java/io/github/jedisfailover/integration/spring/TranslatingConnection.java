@@ -22,6 +22,7 @@ abstract class TranslatingConnection extends JedisConnection {
   private @Nullable ClientAccess replaceable;
   private boolean resumable;
   private @Nullable ConnectionInUse use;
+  private @Nullable LettuceHabits habits;
 
   /** Spring Data has this constructor since 4.1. */
   TranslatingConnection(UnifiedJedis client, Translation translation) {
@@ -44,6 +45,18 @@ abstract class TranslatingConnection extends JedisConnection {
     use = new ConnectionInUse(client.callsInFlight());
   }
 
+  void reportTo(LettuceHabits warnings) {
+    habits = warnings;
+  }
+
+  @Override
+  public Object getNativeConnection() {
+    if (habits != null) {
+      habits.getsNativeConnection();
+    }
+    return super.getNativeConnection();
+  }
+
   private void endUse() {
     if (use != null) {
       use.end();
@@ -61,6 +74,9 @@ abstract class TranslatingConnection extends JedisConnection {
   }
 
   private void subscribed(Runnable subscription) {
+    if (habits != null) {
+      habits.subscribes();
+    }
     endUse();
     RuntimeException failure = null;
     try {

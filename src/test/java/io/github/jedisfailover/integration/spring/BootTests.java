@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -20,20 +21,31 @@ final class BootTests {
   private static final String TEST_LIBRARIES =
       "(junit|opentest4j|apiguardian|assertj|awaitility|hamcrest|caffeine|embedded-redis).*";
 
+  private static final List<String> STARTERS =
+      List.of(
+          "spring-boot-starter-data-redis",
+          "spring-boot-starter-cache",
+          "spring-boot-starter-actuator",
+          "spring-boot-test");
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
   private BootTests() {}
 
   static void run(Path directory, String version, Class<?>... classes) throws Exception {
+    run(directory, version, List.of(), classes);
+  }
+
+  /**
+   * @param more further dependencies
+   */
+  static void run(Path directory, String version, List<String> more, Class<?>... classes)
+      throws Exception {
     assumeTrue(SampleBuild.missing().isEmpty(), SampleBuild.missing());
     BootBuild boot =
         BootBuild.resolve(
             version,
             directory,
-            "spring-boot-starter-data-redis",
-            "spring-boot-starter-cache",
-            "spring-boot-starter-actuator",
-            "spring-boot-test");
+            Stream.concat(STARTERS.stream(), more.stream()).toArray(String[]::new));
     String classPath =
         Stream.concat(
                 Stream.of(

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
 import io.github.jedisfailover.internal.base.jedis.pipeline.OpenPipeline;
-import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +67,10 @@ final class ClientConnection extends Connection {
    */
   Connection borrowed() {
     if (borrowed == null) {
-      borrowed = providerOf(client).getConnection();
+      borrowed =
+          Objects.requireNonNull(
+                  providerOf(client), "This Jedis version hides the connection provider")
+              .getConnection();
       protocol = borrowed.getRedisProtocol();
     }
     if (unsent != null) { // Another command follows before its reply is read.
@@ -94,16 +96,9 @@ final class ClientConnection extends Connection {
     }
   }
 
-  /** Uses reflection, because no accessor exists in all supported Jedis releases. */
-  static ConnectionProvider providerOf(UnifiedJedis client) {
-    try {
-      Field provider = UnifiedJedis.class.getDeclaredField("provider");
-      provider.setAccessible(true);
-      return (ConnectionProvider) provider.get(client);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(
-          "cannot access the connection provider with this Jedis version", e);
-    }
+  /** Returns null if this Jedis version hides the provider. */
+  static @Nullable ConnectionProvider providerOf(UnifiedJedis client) {
+    return (ConnectionProvider) JedisMembers.PROVIDER.of(client);
   }
 
   /** Sets the action that completes the responses of a pipeline that is open at the close. */

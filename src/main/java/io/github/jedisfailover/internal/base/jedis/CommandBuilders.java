@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandKeyArgumentPreProcessor;
@@ -14,37 +13,22 @@ import redis.clients.jedis.UnifiedJedis;
  */
 @NullMarked
 public final class CommandBuilders {
-  private static final Field OF_BATCH = field(PipeliningBase.class, "commandObjects");
-  private static final Field OF_CLIENT = field(UnifiedJedis.class, "commandObjects");
-  private static final Field KEYS = field(CommandObjects.class, "keyPreProcessor");
-
   private CommandBuilders() {}
 
+  /** Without this access, a wrapper would send other keys than its target. */
+  public static boolean areAccessible() {
+    return JedisMembers.BATCH_BUILDERS.exists()
+        && JedisMembers.CLIENT_BUILDERS.exists()
+        && JedisMembers.KEY_PROCESSOR.exists();
+  }
+
   public static @Nullable CommandObjects of(PipeliningBase batch) {
-    return (CommandObjects) read(OF_BATCH, batch);
+    return (CommandObjects) JedisMembers.BATCH_BUILDERS.of(batch);
   }
 
   /** Returns null if the client sends keys unchanged. */
   public static @Nullable CommandKeyArgumentPreProcessor keyProcessorOf(UnifiedJedis client) {
-    Object builders = read(OF_CLIENT, client);
-    return builders == null ? null : (CommandKeyArgumentPreProcessor) read(KEYS, builders);
-  }
-
-  private static Field field(Class<?> type, String name) {
-    try {
-      Field field = type.getDeclaredField(name);
-      field.setAccessible(true);
-      return field;
-    } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("Cannot access " + name + " with this Jedis version", e);
-    }
-  }
-
-  private static @Nullable Object read(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("Cannot read " + field, e);
-    }
+    return (CommandKeyArgumentPreProcessor)
+        JedisMembers.KEY_PROCESSOR.of(JedisMembers.CLIENT_BUILDERS.of(client));
   }
 }

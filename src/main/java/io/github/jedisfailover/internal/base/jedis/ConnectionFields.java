@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 import java.net.Socket;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -24,18 +25,24 @@ public final class ConnectionFields {
   /** The buffer must hold the longest number that the protocol writes. */
   private static final int BUFFER_BYTES = 64;
 
-  private static final @Nullable VarHandle SOCKET = field("socket", Socket.class);
-  private static final @Nullable VarHandle INPUT = field("inputStream", RedisInputStream.class);
-  private static final @Nullable VarHandle OUTPUT = field("outputStream", RedisOutputStream.class);
+  private static final @Nullable VarHandle SOCKET = field(JedisMembers.SOCKET, Socket.class);
+  private static final @Nullable VarHandle INPUT =
+      field(JedisMembers.INPUT, RedisInputStream.class);
+  private static final @Nullable VarHandle OUTPUT =
+      field(JedisMembers.OUTPUT, RedisOutputStream.class);
 
   private ConnectionFields() {}
 
-  private static @Nullable VarHandle field(String name, Class<?> type) {
+  private static @Nullable VarHandle field(ExpectedMember member, Class<?> type) {
+    if (!(member.resolve().orElse(null) instanceof Field field)) {
+      return null;
+    }
     try {
       return MethodHandles.privateLookupIn(Connection.class, MethodHandles.lookup())
-          .findVarHandle(Connection.class, name, type);
+          .findVarHandle(Connection.class, field.getName(), type);
     } catch (ReflectiveOperationException e) {
-      return null; // With such a version of Jedis, traces are incomplete but calls work.
+      member.reportLoss();
+      return null;
     }
   }
 

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import java.lang.reflect.Field;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -88,14 +88,7 @@ public final class JedisFeatures {
    */
   public static <T> T withCache(T client, @Nullable Cache cache) {
     if (cache != null) {
-      try {
-        Field field = UnifiedJedis.class.getDeclaredField("cache");
-        field.setAccessible(true);
-        field.set(client, cache);
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(
-            "This Jedis version cannot be given a cache. Use RedisFailoverClient", e);
-      }
+      JedisMembers.CACHE.set(Objects.requireNonNull(client), cache);
     }
     return client;
   }

@@ -17,6 +17,9 @@ public enum SpringCalls {
    */
   STREAM,
 
+  /** The application was written for Lettuce, which resends an interrupted blocking pop. */
+  POP,
+
   /**
    * The client opens a transaction that holds no connection before {@code exec()}, because Spring
    * keeps it open during a whole database transaction.

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.jedis;
 
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
@@ -12,6 +13,8 @@ import redis.clients.jedis.ConnectionPoolConfig;
 public final class UnsizedPoolConfig extends ConnectionPoolConfig {
   private boolean hasMaxTotal;
   private boolean hasMaxIdle;
+  private int leastSize;
+  private int sizeWithRecommended = -1; // Negative unless that preset ignores these settings.
 
   /**
    * Returns a copy with the sizes that were not set. A configuration of the application's own keeps
@@ -23,6 +26,26 @@ public final class UnsizedPoolConfig extends ConnectionPoolConfig {
       unsized.supply(size);
     }
     return copy;
+  }
+
+  /**
+   * Makes the preset {@code recommended} use the default configuration instead of this one.
+   *
+   * @param size replaces the preset's size if it is larger
+   */
+  public void ignoreWithRecommended(int size) {
+    sizeWithRecommended = size;
+  }
+
+  /** Returns the configuration that the preset {@code recommended} uses for the given one. */
+  public static GenericObjectPoolConfig<Connection> forRecommended(
+      GenericObjectPoolConfig<Connection> config) {
+    if (!(config instanceof UnsizedPoolConfig own) || own.sizeWithRecommended < 0) {
+      return config;
+    }
+    UnsizedPoolConfig defaults = new UnsizedPoolConfig();
+    defaults.leastSize = own.sizeWithRecommended;
+    return defaults;
   }
 
   /** Returns whether the application has left {@code maxTotal} unset. */
@@ -44,7 +67,7 @@ public final class UnsizedPoolConfig extends ConnectionPoolConfig {
 
   private void supply(int size) {
     if (!hasMaxTotal) {
-      super.setMaxTotal(Math.max(size, getMinIdle()));
+      super.setMaxTotal(Math.max(Math.max(size, leastSize), getMinIdle()));
     }
     if (!hasMaxIdle) {
       super.setMaxIdle(getMaxTotal()); // A lower limit would close and reopen connections.

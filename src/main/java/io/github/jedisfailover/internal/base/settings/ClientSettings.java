@@ -5,7 +5,6 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.internal.base.text.Addresses;
@@ -247,7 +246,7 @@ final class ClientSettings {
         text.list().stream()
             .map(word -> text.oneOf(word, kinds, Enum::name))
             .collect(Collectors.toSet());
-    RetryPolicy.DEFAULT.repeating(repeats.toArray(SideEffect[]::new)); // checks the kinds
+    draft.client.retryRepeats(repeats.toArray(SideEffect[]::new));
     draft.retry.add(r -> r.repeating(repeats.toArray(SideEffect[]::new)));
   }
 }

@@ -10,8 +10,23 @@ enum Difference {
   /** This needs a fault, which the comparison does not inject. */
   LOST_REPLY("Lost replies", comparison -> false),
 
+  /** This needs a fault too. */
+  BLOCKING_POP("Blocking pops", comparison -> false),
+
   /** The comparison interrupts no thread. */
   INTERRUPT("Interrupts", comparison -> false),
+
+  /** The comparison uses only templates and the methods of a connection that send commands. */
+  NATIVE_CONNECTION("Native connections", comparison -> false),
+
+  /** The comparison does not subscribe. */
+  SUBSCRIPTION("Subscriptions", comparison -> false),
+
+  /** The comparison uses no cache. */
+  CACHE_PUT("Cache puts", comparison -> false),
+
+  /** The test servers have no JSON module. */
+  JSON("JSON documents", comparison -> false),
 
   NESTING("Nesting", comparison -> comparison.isRejectedInBatch("Nested\\..*")),
 

@@ -65,6 +65,12 @@ final class IdiomCalls {
                       .scriptingCommands()
                       .eval(bytes(text), ReturnType.STATUS, 1, bytes("value"))));
     }
+    calls.add(
+        new TemplateCall(
+            "Script.null argument",
+            template ->
+                template.execute(
+                    RedisScript.of("return #ARGV[1]", Long.class), List.of(), null, "a")));
     return calls;
   }
 
@@ -78,6 +84,7 @@ final class IdiomCalls {
         on("Connection.ping", RedisConnection::ping),
         on("Connection.echo", connection -> connection.echo(bytes("hello"))),
         on("Connection.publish", connection -> connection.publish(bytes("news"), bytes("a"))),
+        on("Connection.publish null", connection -> connection.publish(bytes("news"), null)),
         on("Connection.dbSize", connection -> connection.serverCommands().dbSize()),
         on("Connection.time", connection -> connection.serverCommands().time(TimeUnit.DAYS)),
         on("Connection.info", connection -> connection.serverCommands().info("cluster")),

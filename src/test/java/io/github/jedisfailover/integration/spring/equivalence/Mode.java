@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring.equivalence;
 
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.springframework.data.redis.core.Cursor;
 import org.springframework.data.redis.core.RedisOperations;
 import org.springframework.data.redis.core.SessionCallback;
@@ -13,7 +14,9 @@ enum Mode {
       Object result = call.body().apply(template);
       if (result instanceof Cursor<?> cursor) {
         try (cursor) {
-          return cursor.stream().map(Outcome::text).sorted().toList();
+          // Each server process has its own order of keys and of set members.
+          Stream<String> elements = cursor.stream().map(Outcome::text);
+          return (call.name().matches("(Key|Set)\\..*") ? elements.sorted() : elements).toList();
         }
       }
       return result;

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
@@ -47,7 +49,9 @@ record Outcome(String result, String data, String message) {
       return values.stream().map(Outcome::text).toList().toString();
     }
     if (value instanceof Map<?, ?> entries) {
-      return entries.entrySet().stream().map(Outcome::text).sorted().toList().toString();
+      return entries instanceof Properties
+          ? text(new TreeMap<>(entries))
+          : text(List.copyOf(entries.entrySet()));
     }
     if (value instanceof Map.Entry<?, ?> entry) {
       boolean time = text(entry.getKey()).matches("idle|inactive|elapsedTimeSinceLastDelivery");

@@ -5,6 +5,8 @@ import java.lang.reflect.Parameter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -95,12 +97,15 @@ final class SampleArguments {
       case "K[]" -> one(new Object[] {nextKey(), other});
       case "Collection<K>" -> keyUsed ? one(List.of(other)) : one(List.of(nextKey(), other));
       case "Object" -> name.equals("key") ? of(nextKey()) : of("a", "x");
-      case "V", "M", "HK", "HV" -> of(name.equals("member2") ? "b" : "a", "x", "");
+      case "V", "M", "HK", "HV" -> of(name.equals("member2") ? "b" : "a", "x", "", null);
       case "V[]", "M[]", "HK[]", "Object[]" ->
-          of(new Object[] {"a", "x"}, new Object[] {"x"}, new Object[0]);
-      case "Collection<V>", "Collection<HK>" -> of(List.of("a", "x"), List.of());
-      case "Map<? extends K, ? extends V>" -> of(Map.of(nextKey(), "a"), Map.of());
-      case "Map<? extends HK, ? extends HV>" -> of(Map.of("a", "2"), Map.of());
+          of(new Object[] {"a", "x"}, new Object[] {"x"}, new Object[0], new Object[] {"a", null});
+      case "Collection<V>", "Collection<HK>" ->
+          of(List.of("a", "x"), List.of(), Arrays.asList("a", null));
+      case "Map<? extends K, ? extends V>" ->
+          of(Map.of(nextKey(), "a"), Map.of(), Collections.singletonMap(key, null));
+      case "Map<? extends HK, ? extends HV>" ->
+          of(Map.of("a", "2"), Map.of(), Collections.singletonMap("a", null));
       case "String" -> name.matches("newOwner|value") ? of("two") : of("group", "unknown");
       case "boolean" -> of(true, false);
       case "int" -> of(0);
@@ -178,7 +183,11 @@ final class SampleArguments {
                   .by(1));
       case "MoveFrom" -> of(ListOperations.MoveFrom.fromHead(nextKey()));
       case "MoveTo" -> of(ListOperations.MoveTo.toTail(other));
-      case "Set" -> of(Set.of(TypedTuple.of("a", 7.0), TypedTuple.of("x", 8.0)), Set.of());
+      case "Set" ->
+          of(
+              Set.of(TypedTuple.of("a", 7.0), TypedTuple.of("x", 8.0)),
+              Set.of(),
+              Set.of(TypedTuple.of(null, 7.0)));
       case "Weights" -> of(Weights.of(2, 3));
       case "Range" -> of(invoke(raw, "unbounded"));
       case "SortQuery" ->
@@ -240,7 +249,9 @@ final class SampleArguments {
           of(
               MapRecord.create(nextKey(), Map.of("a", "b")).withId(RecordId.of("9-1")),
               MapRecord.create(key, Map.of("a", "b")).withId(RecordId.of("1-1")),
-              MapRecord.create(key, Map.of("a", "b")));
+              MapRecord.create(key, Map.of("a", "b")),
+              MapRecord.create(key, Collections.singletonMap("a", null))
+                  .withId(RecordId.of("9-1")));
       case "ReadOffset" -> of(ReadOffset.from("0"), ReadOffset.latest());
       case "StreamOffset[]" ->
           of(
@@ -250,6 +261,7 @@ final class SampleArguments {
       case "StreamReadOptions" ->
           of(
               StreamReadOptions.empty(),
+              StreamReadOptions.empty().count(Long.MAX_VALUE),
               StreamReadOptions.empty().count(1).autoAcknowledge(),
               StreamReadOptions.empty().block(Duration.ofMillis(10)));
       case "XAddOptions" -> of(XAddOptions.maxlen(2), XAddOptions.makeNoStream());
@@ -280,7 +292,7 @@ final class SampleArguments {
   }
 
   private static List<Object> of(Object... values) {
-    return List.of(values);
+    return Arrays.asList(values);
   }
 
   private static List<Object> one(Object value) {

@@ -15,7 +15,8 @@ final class SampleData {
       r('SADD', 'set', 'a', 'b', 'c') r('SADD', 'set1', 'a') r('SADD', 'set2', 'b', 'x')
       r('ZADD', 'zset', 1, 'a', 2, 'b', 3.5, 'c') r('ZADD', 'zset1', 1, 'a')
       r('ZADD', 'zset2', 5, 'b', 6, 'x')
-      r('HSET', 'hash', 'a', '1', 'b', 'text') r('HSET', 'hash1', 'a', '1')
+      r('HSET', 'hash', 'z', '2', 'a', '1', 'm', '3', 'b', 'text', 'c', '4')
+      r('HSET', 'hash1', 'a', '1')
       r('PFADD', 'hyperloglog', 'a', 'c') r('PFADD', 'hyperloglog2', 'x')
       r('GEOADD', 'geo', 13.4, 52.5, 'a', 13.41, 52.5, 'b')
       for i = 1, 30 do r('GEOADD', 'geo', 13.2 + i * 7 % 31 / 77, 52.4 + i / 150, 'p' .. i) end

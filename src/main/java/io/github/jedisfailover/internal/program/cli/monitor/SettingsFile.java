@@ -39,9 +39,12 @@ final class SettingsFile {
       String text = SavedText.read(file);
       rejectSentinelConf(text);
       boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
-      Map<String, String> settings =
+      Map<String, Object> named =
           section(
               yaml ? YamlText.read(text) : PropertiesText.read(text, SettingsFile::isInSection));
+      boolean fromLettuce = comesFromLettuce(named, environment);
+      named.keySet().removeIf(name -> SPRING_ONLY.contains(Spelling.plain(name)));
+      Map<String, String> settings = SettingMap.flat(named);
       if (settings.isEmpty()) {
         throw new IllegalArgumentException("the file has no settings");
       }
@@ -52,6 +55,9 @@ final class SettingsFile {
       settings
           .values()
           .removeIf(String::isEmpty); // As in Spring, an empty placeholder sets nothing.
+      if (fromLettuce) {
+        nameDefaultUser(settings);
+      }
       return settings;
     } catch (IOException e) {
       throw new IllegalArgumentException("--config must be a readable file, was " + file, e);
@@ -70,7 +76,7 @@ final class SettingsFile {
     }
   }
 
-  private static Map<String, String> section(List<Map.Entry<String, Object>> entries) {
+  private static Map<String, Object> section(List<Map.Entry<String, Object>> entries) {
     boolean shared = entries.stream().anyMatch(entry -> isInSection(entry.getKey()));
     Map<String, Object> named = new LinkedHashMap<>();
     for (Map.Entry<String, Object> entry : entries) {
@@ -82,8 +88,32 @@ final class SettingsFile {
         }
       }
     }
-    named.keySet().removeIf(name -> SPRING_ONLY.contains(Spelling.plain(name)));
-    return SettingMap.flat(named);
+    return named;
+  }
+
+  private static boolean comesFromLettuce(
+      Map<String, Object> named, Map<String, String> environment) {
+    return named.entrySet().stream()
+        .filter(entry -> Spelling.plain(entry.getKey()).equals("compatibility"))
+        .map(entry -> PLACEHOLDER.matcher(String.valueOf(entry.getValue())))
+        .map(
+            text ->
+                text.replaceAll(
+                    found ->
+                        Matcher.quoteReplacement(
+                            environment.getOrDefault(
+                                found.group(1), String.valueOf(found.group(2))))))
+        .anyMatch(driver -> driver.strip().equalsIgnoreCase("lettuce"));
+  }
+
+  /** As in the application, a server without a password then accepts any. */
+  private static void nameDefaultUser(Map<String, String> settings) {
+    if (settings.containsKey("password")) {
+      settings.putIfAbsent("user", "default");
+    }
+    if (settings.containsKey("monitorPassword")) {
+      settings.putIfAbsent("monitorUser", "default");
+    }
   }
 
   private static boolean isInSection(String key) {

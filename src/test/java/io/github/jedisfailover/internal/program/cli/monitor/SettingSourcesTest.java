@@ -30,7 +30,7 @@ class SettingSourcesTest {
         enabled: true
         reactive: true
         cacheable-fallback: true
-        compatibility: lettuce
+        compatibility: jedis
         nodes:
           - a:1
           - b:2
@@ -75,6 +75,23 @@ class SettingSourcesTest {
                     "listener.requirePass", "$1\\"));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "compatibility=lettuce, default, default",
+    "compatibility=${DRIVER:Lettuce};user=app, app, default",
+    "compatibility=jedis, ,"
+  })
+  void aPasswordAfterLettuceBelongsToTheDefaultUser(String lines, String user, String monitorUser)
+      throws IOException {
+    String text = "password=a\nmonitor-password=b\n" + lines.replace(';', '\n');
+
+    Map<String, String> settings =
+        SettingsFile.read(Files.writeString(directory.resolve("a.properties"), text), Map.of());
+
+    assertThat(settings.get("user")).isEqualTo(user);
+    assertThat(settings.get("monitorUser")).isEqualTo(monitorUser);
   }
 
   @ParameterizedTest
