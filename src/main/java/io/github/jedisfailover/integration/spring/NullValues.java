@@ -2,10 +2,8 @@ package io.github.jedisfailover.integration.spring;
 
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +11,6 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.stream.MapRecord;
 import org.springframework.data.redis.connection.stream.StreamRecords;
-import org.springframework.data.redis.connection.zset.DefaultTuple;
-import org.springframework.data.redis.connection.zset.Tuple;
 
 /**
  * Replaces null values with empty strings, as Lettuce's codec does.
@@ -62,37 +58,26 @@ final class NullValues {
     if (argument instanceof byte[][] values && Stream.of(values).anyMatch(Objects::isNull)) {
       return orEmpty(values);
     }
-    if (argument instanceof Map<?, ?> map) {
+    if (argument instanceof Map<?, ?> map && hasNull(map)) {
       return copyOfMap(map);
     }
-    if (argument instanceof MapRecord<?, ?, ?> entry && entry.getStream() instanceof byte[] key) {
-      Map<byte[], byte[]> body = copyOfMap(entry.getValue());
-      return body == null
-          ? null
-          : StreamRecords.rawBytes(body).withStreamKey(key).withId(entry.getId());
-    }
-    return argument instanceof Set<?> set ? copyOfTuples(set) : null;
+    return argument instanceof MapRecord<?, ?, ?> entry
+            && entry.getStream() instanceof byte[] key
+            && hasNull(entry.getValue())
+        ? StreamRecords.rawBytes(copyOfMap(entry.getValue()))
+            .withStreamKey(key)
+            .withId(entry.getId())
+        : null;
   }
 
-  @SuppressWarnings("unchecked") // The values of a map of locations are never null.
-  private static @Nullable Map<byte[], byte[]> copyOfMap(Map<?, ?> map) {
-    if (map.entrySet().stream().noneMatch(e -> e.getKey() == null || e.getValue() == null)) {
-      return null;
-    }
+  private static boolean hasNull(Map<?, ?> map) {
+    return map.entrySet().stream().anyMatch(e -> e.getKey() == null || e.getValue() == null);
+  }
+
+  @SuppressWarnings("unchecked") // The result replaces a map of the same type.
+  private static Map<byte[], byte[]> copyOfMap(Map<?, ?> map) {
     Map<Object, Object> copy = new LinkedHashMap<>();
     map.forEach((key, value) -> copy.put(key == null ? EMPTY : key, value == null ? EMPTY : value));
     return (Map<byte[], byte[]>) (Map<?, ?>) copy;
-  }
-
-  private static @Nullable Set<Tuple> copyOfTuples(Set<?> set) {
-    if (set.stream().noneMatch(each -> each instanceof Tuple tuple && tuple.getValue() == null)) {
-      return null;
-    }
-    Set<Tuple> copy = new LinkedHashSet<>();
-    for (Object each : set) {
-      Tuple tuple = (Tuple) each;
-      copy.add(new DefaultTuple(orEmpty(tuple.getValue()), tuple.getScore()));
-    }
-    return copy;
   }
 }

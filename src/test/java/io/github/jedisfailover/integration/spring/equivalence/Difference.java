@@ -48,7 +48,7 @@ enum Difference {
               || comparison.isEqualAfter(
                   "Geo\\.radius\\(.*", text -> text.replaceAll("metric=\\w+, value=0.0D", ""))
               || comparison.isEqualAfter(
-                  "Stream\\.info\\(.*", text -> text.replaceAll("-entry=\\[.*?]]", ""))
+                  "Stream\\.(info|groups|consumers)\\(.*", Difference::infoFields)
               || comparison.isEqualAfter(
                   "Stream\\.pending\\(Object,String\\).*",
                   text -> text.replaceAll("inclusive=\\w+", ""))),
@@ -90,11 +90,19 @@ enum Difference {
     return Stream.of(text.split("\\b")).sorted().toList().toString();
   }
 
+  private static String infoFields(String text) {
+    return Stream.of(text.replaceAll("-entry=\\[.*?]]", "").split("[\\[\\], ]+"))
+        .sorted()
+        .toList()
+        .toString();
+  }
+
   /** The data must still be equal. */
   private static boolean hasUnusualArgument(Comparison comparison) {
     String rejection = comparison.lettuce().message();
     boolean unusual =
         rejection.matches(".*IllegalArgumentException: .* must not be empty")
+            || rejection.contains("ScoresAndValues must not contain null")
             || rejection.contains("NOACK option is only supported by XREADGROUP")
             || comparison
                 .ours()
