@@ -3,11 +3,13 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -26,6 +28,16 @@ final class Boot3Health {
   static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
   static final String PACKAGE = "org.springframework.boot.actuate.health.";
 
+  private static final String LOSS = "Actuator has no health component jedisFailover";
+
+  /** These are the methods that this class calls. */
+  static final List<ExpectedMember> MEMBERS =
+      List.of(
+          ExpectedMember.method(PACKAGE + "CompositeHealthContributor", "fromMap", 1, LOSS),
+          ExpectedMember.method(PACKAGE + "Health", "status", 1, LOSS),
+          ExpectedMember.method(PACKAGE + "Health$Builder", "withDetails", 1, LOSS),
+          ExpectedMember.method(PACKAGE + "Health$Builder", "build", 0, LOSS));
+
   private Boot3Health() {}
 
   static Class<?> type(String name) {
@@ -33,11 +45,15 @@ final class Boot3Health {
   }
 
   /**
-   * Returns the indicator of a single client, or a composite of several.
+   * Returns the indicator of a single client, or a composite of several. Returns null if Boot lacks
+   * a method.
    *
    * @param clients the clients by bean name
    */
-  static Object contributor(Map<String, RedisFailoverClient> clients) {
+  static @Nullable Object contributor(Map<String, RedisFailoverClient> clients) {
+    if (!MEMBERS.stream().allMatch(ExpectedMember::exists)) {
+      return null;
+    }
     Map<String, Object> indicators = new LinkedHashMap<>();
     clients.forEach((name, client) -> indicators.put(name, indicator(client)));
     indicators.keySet().removeIf(ScopedProxyUtils::isScopedTarget); // The proxy outlives it.

@@ -4,6 +4,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -75,7 +76,7 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
 
     @Override
     @SuppressWarnings("unchecked") // T stands for the object type.
-    public T getObject() {
+    public @Nullable T getObject() {
       return (T) Boot3Health.contributor(beans.getBeansOfType(RedisFailoverClient.class));
     }
   }

@@ -54,5 +54,8 @@ class ExpectedMembersTest {
     assertThat(Stream.of(false, true))
         .flatMap(reactive -> new BootHealthTypes(prefix, reactive).members())
         .allMatch(ExpectedMember::exists);
+    if (BOOT_3) {
+      assertThat(Boot3Health.MEMBERS).allMatch(ExpectedMember::exists);
+    }
   }
 }

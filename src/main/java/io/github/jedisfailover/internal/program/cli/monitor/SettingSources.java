@@ -32,6 +32,7 @@ final class SettingSources {
     if (file != null) {
       settings.putAll(SettingsFile.read(file, environment));
     }
+    boolean fromLettuce = settings.remove(SettingsFile.COMPATIBILITY) != null;
     settings.putAll(secrets(environment));
     settings.putAll(arguments);
     Map<String, String> all = SettingUri.expand(settings);
@@ -39,7 +40,20 @@ final class SettingSources {
     secrets(environment).keySet().stream()
         .filter(name -> !arguments.containsKey(name) && isUnused(name, all))
         .forEach(all::remove);
+    if (fromLettuce) {
+      nameDefaultUser(all);
+    }
     return all;
+  }
+
+  /** As in the application, a server without a password then accepts any. */
+  private static void nameDefaultUser(Map<String, String> settings) {
+    if (settings.containsKey("password")) {
+      settings.putIfAbsent("user", "default");
+    }
+    if (settings.containsKey("monitorPassword")) {
+      settings.putIfAbsent("monitorUser", "default");
+    }
   }
 
   private static Map<String, String> arguments(

@@ -22,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SettingsFile {
+  /** The only property of Spring that the result contains, and only with the value lettuce. */
+  static final String COMPATIBILITY = "compatibility";
+
+  private static final String LETTUCE = "lettuce";
   private static final String SECTION = "jedisfailover";
   private static final List<String> SPRING_ONLY =
       Stream.of(SpringOnlyProperty.values()).map(own -> Spelling.plain(own.key())).toList();
@@ -56,7 +60,7 @@ final class SettingsFile {
           .values()
           .removeIf(String::isEmpty); // As in Spring, an empty placeholder sets nothing.
       if (fromLettuce) {
-        nameDefaultUser(settings);
+        settings.put(COMPATIBILITY, LETTUCE);
       }
       return settings;
     } catch (IOException e) {
@@ -94,7 +98,7 @@ final class SettingsFile {
   private static boolean comesFromLettuce(
       Map<String, Object> named, Map<String, String> environment) {
     return named.entrySet().stream()
-        .filter(entry -> Spelling.plain(entry.getKey()).equals("compatibility"))
+        .filter(entry -> Spelling.plain(entry.getKey()).equals(COMPATIBILITY))
         .map(entry -> PLACEHOLDER.matcher(String.valueOf(entry.getValue())))
         .map(
             text ->
@@ -103,17 +107,7 @@ final class SettingsFile {
                         Matcher.quoteReplacement(
                             environment.getOrDefault(
                                 found.group(1), String.valueOf(found.group(2))))))
-        .anyMatch(driver -> driver.strip().equalsIgnoreCase("lettuce"));
-  }
-
-  /** As in the application, a server without a password then accepts any. */
-  private static void nameDefaultUser(Map<String, String> settings) {
-    if (settings.containsKey("password")) {
-      settings.putIfAbsent("user", "default");
-    }
-    if (settings.containsKey("monitorPassword")) {
-      settings.putIfAbsent("monitorUser", "default");
-    }
+        .anyMatch(driver -> driver.strip().equalsIgnoreCase(LETTUCE));
   }
 
   private static boolean isInSection(String key) {

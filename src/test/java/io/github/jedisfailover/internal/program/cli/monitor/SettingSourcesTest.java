@@ -81,15 +81,21 @@ class SettingSourcesTest {
   @CsvSource({
     "compatibility=lettuce, default, default",
     "compatibility=${DRIVER:Lettuce};user=app, app, default",
+    "compatibility=lettuce;uri=redis://app:old@host, app, default",
     "compatibility=jedis, ,"
   })
   void aPasswordAfterLettuceBelongsToTheDefaultUser(String lines, String user, String monitorUser)
       throws IOException {
-    String text = "password=a\nmonitor-password=b\n" + lines.replace(';', '\n');
+    String text = "monitor-password=b\n" + lines.replace(';', '\n');
 
     Map<String, String> settings =
-        SettingsFile.read(Files.writeString(directory.resolve("a.properties"), text), Map.of());
+        SettingSources.merge(
+            new ConnectionOptions(),
+            Files.writeString(directory.resolve("a.properties"), text),
+            List.of(),
+            Map.of("JEDIS_FAILOVER_PASSWORD", "a"));
 
+    assertThat(settings).doesNotContainKey("compatibility");
     assertThat(settings.get("user")).isEqualTo(user);
     assertThat(settings.get("monitorUser")).isEqualTo(monitorUser);
   }
