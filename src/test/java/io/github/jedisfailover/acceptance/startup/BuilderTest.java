@@ -23,8 +23,8 @@ class BuilderTest {
     assertThatThrownBy(() -> RedisFailoverClient.builder().nodes("h:1").build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "No failover mode is configured. Set 'preset' to standard (automatic failover with at"
-                + " least three nodes, and the recommended settings). Otherwise set 'election' to"
+            "No failover mode is configured. Set 'preset' to recommended (automatic failover with at"
+                + " least three nodes). Otherwise set 'election' to"
                 + " nodes (that failover mode alone), 'monitors' (voting monitors; in Java,"
                 + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
                 + " automatic failover).");

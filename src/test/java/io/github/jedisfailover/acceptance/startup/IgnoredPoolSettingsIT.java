@@ -40,7 +40,7 @@ class IgnoredPoolSettingsIT {
     assertThat(warnings(calls, 8))
         .containsExactly(
             "[mymaster] JedisFailoverPool ignores pool.maxTotal, pool.maxWait, pool.minIdle,"
-                + " pool.testOnBorrow. Use poolConfig(..), or set preset to standard");
+                + " pool.testOnBorrow. Use poolConfig(..), or set preset to recommended");
   }
 
   @Test
