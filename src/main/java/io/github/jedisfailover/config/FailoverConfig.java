@@ -242,13 +242,16 @@ public final class FailoverConfig {
   }
 
   /**
-   * Returns whether the application has chosen the classes of commands that are retried after an
-   * unknown outcome.
+   * Returns whether a Spring connection that imitates Lettuce retries a blocking pop whose reply
+   * was lost.
    *
-   * @return {@code true} if {@code retry.repeats} was set, or if it differs from its default
+   * @return {@code true} with {@link Preset#RECOMMENDED}, unless {@code retry.repeats} was set or
+   *     differs from its default
    */
-  public boolean hasRetryRepeats() {
-    return hasRetryRepeats || !retry.repeats().equals(RetryPolicy.DEFAULT.repeats());
+  public boolean continuesSpringPops() {
+    return hasPreset(Preset.RECOMMENDED)
+        && !hasRetryRepeats
+        && retry.repeats().equals(RetryPolicy.DEFAULT.repeats());
   }
 
   /**
@@ -658,7 +661,8 @@ public final class FailoverConfig {
 
     /**
      * Sets the {@link RetryPolicy#repeats() classes} of the current {@link #retry} policy, as the
-     * setting {@code retry.repeats} does. They then count as chosen, even if they are the default.
+     * setting {@code retry.repeats} does. They then take precedence over a preset, even if they are
+     * the default.
      *
      * @param kinds the classes of commands that are retried after an unknown outcome
      * @return this builder

@@ -57,7 +57,12 @@ class FailoverConfigTest {
     // checkTimeoutMillis() and writesOutlastSocketTimeout() cannot both differ from their defaults.
     FailoverConfig patient = all.toBuilder().commandTimeout(Duration.ofSeconds(60)).build();
     for (Method getter : getters()) {
-      FailoverConfig changed = getter.getName().equals("checkTimeoutMillis") ? patient : all;
+      FailoverConfig changed =
+          switch (getter.getName()) {
+            case "checkTimeoutMillis" -> patient;
+            case "continuesSpringPops" -> all.toBuilder().preset(Preset.RECOMMENDED).build();
+            default -> all;
+          };
       FailoverConfig copy = changed.toBuilder().build();
       assertThat(getter.invoke(changed))
           .as("%s is set to another value than its default", getter.getName())

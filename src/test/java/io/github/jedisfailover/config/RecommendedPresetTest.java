@@ -73,6 +73,14 @@ class RecommendedPresetTest {
   }
 
   @Test
+  void explicitRetryClassesEndTheContinuationOfPopsAlsoInACopy() {
+    assertThat(named(PRESET).build().continuesSpringPops()).isTrue();
+    assertThat(
+            named("retry.repeats=read", PRESET).build().toBuilder().build().continuesSpringPops())
+        .isFalse();
+  }
+
+  @Test
   void aCopyOfTheDefaultsTakesThePreset() {
     FailoverConfig plain = FailoverConfig.builder().nodes("a").build();
 

@@ -35,7 +35,7 @@ class SettingMessagesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      preset | fast | preset must be one of fastFailover, conservative, readHeavy, standard, was 'fast'
+      preset | fast | preset must be one of fastFailover, conservative, readHeavy, standard, recommended, was 'fast'
       nodes | 6379 | nodes: address must be host:port, was '6379'
       nodes | h1:x | nodes: address must be host:port with a numeric port, was 'h1:x'
       nodes | h1:0 | nodes: port must be 1..65535, was 0

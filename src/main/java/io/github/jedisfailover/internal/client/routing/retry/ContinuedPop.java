@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client.routing.retry;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
@@ -24,8 +23,7 @@ public final class ContinuedPop {
   public static boolean isRetried(
       CommandArguments command, FailoverConfig config, boolean mayStillRun) {
     return !mayStillRun
-        && config.hasPreset(Preset.RECOMMENDED)
-        && !config.hasRetryRepeats()
+        && config.continuesSpringPops()
         && CommandTraits.has(command, Trait.BLOCKING_POP)
         && !CommandNames.name(command).equals("XREADGROUP");
   }
