@@ -2,7 +2,7 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.execution.View;
-import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
+import io.github.jedisfailover.internal.client.execution.route.ViewOptions;
 
 /**
  * A client with other policies or less patience, for one call or for many; made by {@code

@@ -6,7 +6,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.execution.View;
-import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
+import io.github.jedisfailover.internal.client.execution.route.ViewOptions;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.Objects;

@@ -370,7 +370,9 @@ class ArchitectureTest {
                 .and(
                     not(
                         resideInAnyPackage(
-                            HA + ".internal.base.settings", HA + ".internal.base.jedis")))
+                            HA + ".internal.base.settings",
+                            HA + ".internal.base.jedis",
+                            HA + ".internal.base.jedis.members")))
                 .and(
                     not(
                         belongToAnyOf(

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
@@ -26,7 +25,7 @@ public interface ClientAccess {
   }
 
   static boolean usesRecommendedPreset(UnifiedJedis client) {
-    return of(client).filter(access -> access.hasPreset(Preset.RECOMMENDED)).isPresent();
+    return of(client).filter(ClientAccess::hasRecommendedPreset).isPresent();
   }
 
   /** Returns the current settings for connections to the Redis servers. */
@@ -35,7 +34,7 @@ public interface ClientAccess {
   /** Returns the time limit of a call, which a view may override. */
   Duration callTimeout();
 
-  boolean hasPreset(Preset preset);
+  boolean hasRecommendedPreset();
 
   TopologyView topology();
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.internal.base.jedis.members.JedisMembers;
 import io.github.jedisfailover.internal.base.jedis.pipeline.OpenPipeline;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.internal.base.jedis.members.JedisMembers;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

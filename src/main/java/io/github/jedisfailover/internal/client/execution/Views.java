@@ -9,7 +9,6 @@ import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
 import io.github.jedisfailover.internal.client.execution.batch.Transactions;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
-import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
 import io.github.jedisfailover.internal.client.execution.consistency.MasterSilence;
@@ -19,6 +18,7 @@ import io.github.jedisfailover.internal.client.execution.consistency.ReadRequire
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.route.Routes;
+import io.github.jedisfailover.internal.client.execution.route.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.route.ViewRoutes;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;

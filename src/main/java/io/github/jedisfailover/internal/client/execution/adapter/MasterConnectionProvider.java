@@ -96,8 +96,8 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   }
 
   @Override
-  public boolean hasPreset(Preset preset) {
-    return connections.context().config().hasPreset(preset);
+  public boolean hasRecommendedPreset() {
+    return connections.context().config().hasPreset(Preset.RECOMMENDED);
   }
 
   @Override

@@ -80,8 +80,8 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   }
 
   @Override
-  public boolean hasPreset(Preset preset) {
-    return context.config().hasPreset(preset);
+  public boolean hasRecommendedPreset() {
+    return context.config().hasPreset(Preset.RECOMMENDED);
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
-import io.github.jedisfailover.internal.client.routing.StreamPoll;
+import io.github.jedisfailover.internal.client.routing.retry.StreamPoll;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.execution.call;
+package io.github.jedisfailover.internal.client.execution.route;
 
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;

@@ -1,6 +1,6 @@
-package io.github.jedisfailover.internal.base.jedis;
+package io.github.jedisfailover.internal.base.jedis.members;
 
-import static io.github.jedisfailover.internal.base.jedis.ExpectedMember.field;
+import static io.github.jedisfailover.internal.base.jedis.members.ExpectedMember.field;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -11,22 +11,22 @@ public final class JedisMembers {
 
   private static final String EDITS =
       "Spring's stream reads throw on deleted entries and with RESP3, and a geo search with a limit can miss the nearest members";
-  static final ExpectedMember BATCH_BUILDERS =
+  public static final ExpectedMember BATCH_BUILDERS =
       field(JEDIS + "PipeliningBase", "commandObjects", EDITS);
-  static final ExpectedMember CLIENT_BUILDERS =
+  public static final ExpectedMember CLIENT_BUILDERS =
       field(JEDIS + "UnifiedJedis", "commandObjects", EDITS);
-  static final ExpectedMember KEY_PROCESSOR =
+  public static final ExpectedMember KEY_PROCESSOR =
       field(JEDIS + "CommandObjects", "keyPreProcessor", EDITS);
 
   private static final String TRACES = "a Java agent's traces of Redis calls are incomplete";
-  static final ExpectedMember SOCKET = field(JEDIS + "Connection", "socket", TRACES);
-  static final ExpectedMember INPUT = field(JEDIS + "Connection", "inputStream", TRACES);
-  static final ExpectedMember OUTPUT = field(JEDIS + "Connection", "outputStream", TRACES);
+  public static final ExpectedMember SOCKET = field(JEDIS + "Connection", "socket", TRACES);
+  public static final ExpectedMember INPUT = field(JEDIS + "Connection", "inputStream", TRACES);
+  public static final ExpectedMember OUTPUT = field(JEDIS + "Connection", "outputStream", TRACES);
 
-  static final ExpectedMember CACHE =
+  public static final ExpectedMember CACHE =
       field(JEDIS + "UnifiedJedis", "cache", "getCache() of Jedis' own client types returns null");
 
-  static final ExpectedMember PROVIDER =
+  public static final ExpectedMember PROVIDER =
       field(
           JEDIS + "UnifiedJedis",
           "provider",

@@ -1,5 +1,7 @@
-package io.github.jedisfailover.internal.client.routing;
+package io.github.jedisfailover.internal.client.routing.retry;
 
+import io.github.jedisfailover.internal.client.routing.BlockingWait;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
