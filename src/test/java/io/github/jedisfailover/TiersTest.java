@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,23 @@ class TiersTest {
     }
   }
 
+  /** A test that needs Actuator runs only in the JVMs that an integration test beside it starts. */
+  private static boolean isLaunchedOnOtherBoots(Method method) {
+    Path source = Path.of("src/test/java", method.topClass().replace('.', '/') + ".java");
+    String name = method.topClass().substring(method.topClass().lastIndexOf('.') + 1);
+    try (Stream<Path> files = Files.list(source.getParent())) {
+      for (Path file : files.filter(each -> each.toString().endsWith("IT.java")).toList()) {
+        if (Files.readString(file)
+            .matches("(?s).*BootTests\\.run\\([^;]*\\b" + name + "\\.class.*")) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** This also fails for a class whose name Maven does not recognize as that of a test. */
   @Test
   void eachTestBelongsToTheGateOrToAPart() {
@@ -126,6 +144,7 @@ class TiersTest {
         .isNotEmpty()
         .filteredOn(method -> !inGate(method) && !isLaunchedByItsOuterClass(method))
         .filteredOn(method -> ROWS.values().stream().noneMatch(row -> row.contains(method)))
+        .filteredOn(method -> !isLaunchedOnOtherBoots(method))
         .isEmpty();
   }
 
