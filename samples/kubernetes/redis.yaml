@@ -4,11 +4,18 @@ metadata:
   name: redis
 spec:
   clusterIP: None                       # Each pod gets a DNS name, such as redis-0.redis.
-  publishNotReadyAddresses: true        # A pod becomes ready only after the leader has found it by that name.
+  publishNotReadyAddresses: true        # A pod is found by that name before it gets a role and becomes ready.
   selector:
     app: redis
   ports:
     - {name: redis, port: 6379}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: redis-hosts                     # The list is not part of the pod template, so a change restarts no server.
+data:
+  hosts: redis-0.redis redis-1.redis redis-2.redis
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -16,7 +23,7 @@ metadata:
   name: redis
 spec:
   serviceName: redis
-  replicas: 3
+  replicas: 3                           # To change it, see "Scaling" in README.md.
   podManagementPolicy: Parallel         # At the first start, no pod is ready until all of them run.
   selector:
     matchLabels:
@@ -48,7 +55,8 @@ spec:
           command: [sh, /etc/redis/start.sh]
           env:
             - name: REDIS_HOSTS
-              value: redis-0.redis redis-1.redis redis-2.redis
+              valueFrom:
+                configMapKeyRef: {name: redis-hosts, key: hosts}
             - name: REDIS_PASSWORD
               valueFrom:
                 secretKeyRef: {name: redis, key: password}

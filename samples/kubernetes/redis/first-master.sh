@@ -1,5 +1,5 @@
 #!/bin/sh
-# Promotes the local server if the group is new: every server answers, and none has a role, data or election state.
+# Assigns the roles in a new group, in which no server has data or election state. Every server runs this script once at its start.
 # There is no timeout, because a server that does not answer may have the only copy of the data.
 set -u
 export REDISCLI_AUTH="$REDIS_PASSWORD"
@@ -8,30 +8,63 @@ has() {
   printf '%s\n' "$reply" | grep -Eq "$1"
 }
 
-all_are_new() {
-  seen=
+is_in_group() {
+  [ -z "${REDIS_REPLICATION_USER:-}" ] || printf '%s\n' "$reply" | grep -Fqx -- "$REDIS_REPLICATION_USER"
+}
+
+leave() {
+  echo "The group already exists, because $1."
+  exit 0
+}
+
+# Sets the addresses of all servers and of the master. Sets "obstacle" if the script must wait.
+survey() {
+  addresses='' master='' obstacle='' linked='' seen=''
   for host in $REDIS_HOSTS; do
-    reply=$(printf 'INFO\nCONFIG GET ignore-warnings\n' | timeout 5 redis-cli -h "$host" 2>&1)
+    reply=$(printf 'INFO\nCONFIG GET ignore-warnings\nACL USERS\nCLIENT INFO\n' | timeout 5 redis-cli -h "$host" 2>&1)
     id=$(printf '%s\n' "$reply" | grep '^run_id:')
-    if has 'AUTH failed' || ! has '^loading:0' || ! has '^ignore-warnings'; then
-      echo "Waiting for $host, which is unreachable, is loading or rejects the password."
-      return 1
+    address=$(printf '%s\n' "$reply" | sed -n 's/^id=.* laddr=\[\{0,1\}\([^] ]*\)\]\{0,1\}:6379 .*/\1/p')
+    if has 'AUTH failed' || ! has '^loading:0' || ! has '^ignore-warnings' || [ -z "$address" ]; then
+      obstacle=${obstacle:-"$host, which is unreachable, is loading or rejects the password"}
+    elif ! is_in_group; then # An outdated DNS answer can lead to any server.
+      obstacle=${obstacle:-"$host, which lacks the group's replication user"}
+    elif has '^db[0-9]+:|^number_of_libraries:[1-9]|jedis-failover:'; then
+      leave "$host has data or election state"
+    elif [ "${seen#*"$id"}" != "$seen" ]; then
+      obstacle=${obstacle:-"$host, which resolves to the same server as another name"}
+    elif has '^role:master'; then
+      [ -z "$master" ] || leave "$host is a second master"
+      master=$address
+    elif has '^master_link_status:up|^master_sync_in_progress:1'; then
+      linked="$host, which replicates from a server that is not listed"
     fi
-    if has '^db[0-9]+:|jedis-failover:' || ! has '^master_port:1[^0-9]*$'; then
-      echo "The group already exists, because $host has a role, data or election state."
-      exit 0
+    addresses="$addresses $address" seen="$seen $id"
+  done
+  # A former master that still runs could accept writes.
+  [ -n "$master" ] || obstacle=${obstacle:-$linked}
+}
+
+replicaof() {
+  timeout 5 redis-cli -h "$1" REPLICAOF "$2" "$3" | grep -q '^OK'
+}
+
+# The scripts of all servers choose the same master, so they can run at the same time.
+assign_roles() {
+  for address in $addresses; do
+    if [ -z "$master" ]; then
+      master=$address
+      replicaof "$address" NO ONE || return
+    elif [ "$address" != "$master" ]; then
+      replicaof "$address" "$master" 6379 || return
     fi
-    # An outdated DNS answer can lead to another server of the group.
-    case $seen in *"$id"*)
-      echo "Waiting for $host, which resolves to the same server as another name."
-      return 1
-      ;;
-    esac
-    seen="$seen $id"
   done
 }
 
-until all_are_new && [ "$(redis-cli REPLICAOF NO ONE)" = OK ]; do
+reported=
+until survey && [ -z "$obstacle" ] && assign_roles; do
+  obstacle=${obstacle:-"$address, which has not accepted its role"}
+  [ "$obstacle" = "$reported" ] || echo "Waiting for $obstacle."
+  reported=$obstacle
   sleep 1
 done
-echo "The group is new, and this server is its first master."
+echo "The group is new, and its master is $master."

@@ -49,6 +49,11 @@ check_data() {
   fi
 }
 
+case $REDIS_PASSWORD in
+  *'
+'*) fail "REDIS_PASSWORD contains a line break. If the Secret was made from a file, remove the file's final line break." ;;
+esac
+
 if [ -e "$conf" ] && setting appendonly "$conf" | grep -qix yes; then
   check_data "$scripts/redis.conf"
 fi
@@ -98,10 +103,7 @@ esac
 sync "$conf.new"
 mv "$conf.new" "$conf"
 
-host=$(uname -n)
-if [ "${host%%.*}" = "${REDIS_HOSTS%%[. ]*}" ]; then
-  sh "$scripts/first-master.sh" &
-fi
+sh "$scripts/first-master.sh" &
 
 # The image's entry point adds the modules that come with Redis 8.
 exec docker-entrypoint.sh redis-server "$conf"

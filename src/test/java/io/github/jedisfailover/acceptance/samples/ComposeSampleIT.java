@@ -174,11 +174,16 @@ class ComposeSampleIT {
     await().untilAsserted(() -> assertThat(sample.redis("redis-2", "PING")).isEqualTo("PONG"));
     sample.redis("redis-2", "CONFIG SET ignore-warnings jedis-failover:state");
     assertNotPromoted("already exists, because redis-2");
+    for (String server : List.of("redis-1", "redis-2")) {
+      await().untilAsserted(() -> assertThat(project.log(server)).contains("already exists"));
+    }
 
     sample.redis("redis-2", "CONFIG SET ignore-warnings \"\"");
+    sample.redis("redis-1", "REPLICAOF NO ONE");
     sample.redis("redis-2", "REPLICAOF NO ONE");
     assertNotPromoted("already exists, because redis-2");
 
+    sample.redis("redis-1", "REPLICAOF 127.0.0.1 1");
     sample.redis("redis-2", "CONFIG SET min-replicas-to-write 0");
     sample.redis("redis-2", "-n 3 SET key value");
     sample.redis("redis-2", "REPLICAOF 127.0.0.1 1");

@@ -35,8 +35,12 @@ final class KubernetesSample {
   }
 
   Map<String, Object> spec(String kind, String name) {
+    return at(resource(kind, name), "spec");
+  }
+
+  private Object resource(String kind, String name) {
     List<Object> ofKind = resources.stream().filter(r -> kind.equals(at(r, "kind"))).toList();
-    return at(find(ofKind, name, "metadata", "name"), "spec");
+    return find(ofKind, name, "metadata", "name");
   }
 
   Map<String, Object> redis() {
@@ -107,6 +111,14 @@ final class KubernetesSample {
   }
 
   private Map<String, Object> service(Map<String, Object> workload, String name) {
+    Map<String, Object> service = restrictedService(workload, name);
+    service.put("environment", environment(workload));
+    service.put("volumes", mounts(workload, name));
+    return service;
+  }
+
+  /** Returns a service with the pod's command, user and restrictions. */
+  static Map<String, Object> restrictedService(Map<String, Object> workload, String name) {
     Map<String, Object> pod = at(workload, "template", "spec");
     Map<String, Object> security = at(pod, "securityContext");
     Map<String, Object> service = new HashMap<>();
@@ -117,8 +129,6 @@ final class KubernetesSample {
     service.put("cap_drop", at(limits, "capabilities", "drop"));
     service.put("stop_grace_period", pod.getOrDefault("terminationGracePeriodSeconds", 30) + "s");
     service.put("entrypoint", container(workload).get("command"));
-    service.put("environment", environment(workload));
-    service.put("volumes", mounts(workload, name));
     return service;
   }
 
@@ -140,6 +150,10 @@ final class KubernetesSample {
       return value;
     }
     Map<String, Map<String, String>> source = at(variable, "valueFrom");
+    Map<String, String> entry = source.get("configMapKeyRef");
+    if (entry != null) {
+      return at(resource("ConfigMap", entry.get("name")), "data", entry.get("key"));
+    }
     return Map.of("fieldPath", "metadata.namespace").equals(source.get("fieldRef"))
         ? "${COMPOSE_PROJECT_NAME}"
         : secret(source.get("secretKeyRef"));

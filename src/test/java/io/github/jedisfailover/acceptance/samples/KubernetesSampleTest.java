@@ -67,22 +67,32 @@ class KubernetesSampleTest {
 
   @Test
   void allPodsMeetTheRestrictedStandard() {
-    for (Map<String, Object> workload :
-        List.of(manifests.redis(), manifests.app(), manifests.monitor(), manifests.admin())) {
-      Map<String, Object> pod = at(workload, "template", "spec");
-      assertThat(pod).doesNotContainKeys("hostNetwork", "hostPID", "hostIPC", "initContainers");
-      Map<String, Object> security = at(pod, "securityContext");
-      assertThat(security)
-          .containsEntry("runAsNonRoot", true)
-          .containsEntry("seccompProfile", Map.of("type", "RuntimeDefault"));
-      List<Object> containers = at(pod, "containers");
-      for (Object container : containers) {
-        Map<String, Object> limits = at(container, "securityContext");
-        assertThat(limits)
-            .containsEntry("allowPrivilegeEscalation", false)
-            .containsEntry("capabilities", Map.of("drop", List.of("ALL")));
-      }
+    List.of(manifests.redis(), manifests.app(), manifests.monitor(), manifests.admin())
+        .forEach(KubernetesSampleTest::assertRestricted);
+  }
+
+  static void assertRestricted(Map<String, Object> workload) {
+    Map<String, Object> pod = at(workload, "template", "spec");
+    assertThat(pod)
+        .doesNotContainKeys("hostNetwork", "hostPID", "hostIPC", "initContainers")
+        .containsEntry("automountServiceAccountToken", false);
+    Map<String, Object> security = at(pod, "securityContext");
+    assertThat(security)
+        .containsEntry("runAsNonRoot", true)
+        .containsEntry("seccompProfile", Map.of("type", "RuntimeDefault"));
+    List<Object> containers = at(pod, "containers");
+    for (Object container : containers) {
+      Map<String, Object> limits = at(container, "securityContext");
+      assertThat(limits)
+          .containsEntry("allowPrivilegeEscalation", false)
+          .containsEntry("capabilities", Map.of("drop", List.of("ALL")));
     }
+  }
+
+  /** Any change of the pod template restarts all servers. */
+  @Test
+  void theServersPodTemplateDoesNotDependOnTheirNumber() {
+    assertThat(manifests.redis().get("template").toString()).doesNotContain("redis-0");
   }
 
   /** Kubernetes rejects an upgrade that changes one of these fields. */

@@ -1,0 +1,33 @@
+{{- /* This template renders nothing. It rejects the mistakes that values.schema.json cannot find or explain. */}}
+{{- $name := include "redis.name" . }}
+{{- $nodes := int .Values.nodes }}
+{{- $listed := int .Values.listedNodes | default $nodes }}
+
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" $name) }}
+{{- fail (printf "'%s' cannot name a StatefulSet and a Service. Set fullnameOverride to at most 52 lowercase letters, digits and hyphens, beginning with a letter." $name) }}
+{{- end }}
+
+{{- with .Values.auth }}
+{{- if not (or .password .existingSecret) }}
+{{- fail "The servers need a password. Set auth.password or auth.existingSecret." }}
+{{- else if and .existingSecret (or .password .extraPassword) }}
+{{- fail "auth.existingSecret is set, so auth.password and auth.extraPassword would be ignored. Remove them, and put the passwords into the Secret." }}
+{{- end }}
+{{- end }}
+
+{{- if and .Values.monitors.enabled (not (and .Values.monitors.image.repository .Values.monitors.image.tag)) }}
+{{- fail "The monitors need your own image. Set monitors.image.repository and monitors.image.tag." }}
+{{- end }}
+
+{{- if ge (int (index (.Values.config | default dict) "min-replicas-to-write")) $nodes }}
+{{- fail "config.min-replicas-to-write must be less than nodes, or the master rejects every write." }}
+{{- end }}
+
+{{- if le (mul $listed 2) $nodes }}
+{{- fail (printf "listedNodes is %d, but the clients must list a majority of the %d servers. Remove fewer servers at a time." $listed $nodes) }}
+{{- end }}
+
+{{- $running := dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) | int }}
+{{- if le (mul $nodes 2) $running }}
+{{- fail (printf "nodes is %d, but a majority of the current %d servers must remain. Remove fewer servers at a time." $nodes $running) }}
+{{- end }}

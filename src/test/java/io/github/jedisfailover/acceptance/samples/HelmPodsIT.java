@@ -1,0 +1,128 @@
+package io.github.jedisfailover.acceptance.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.docs.DocumentedCommand;
+import io.github.jedisfailover.testing.RedisServers;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs the chart's servers before the first election, so without an application or monitor. */
+@Tag("alone")
+@Tag("deploy")
+class HelmPodsIT {
+  private static final String FIRST = "shop-redis-0";
+  private static final String SECOND = "shop-redis-1";
+  private static final String THIRD = "shop-redis-2";
+
+  private final RedisServers local = RedisServers.open();
+  private ChartDeployment group;
+
+  @BeforeEach
+  void install() throws IOException {
+    group = new ChartDeployment(local, 3, "config: {maxmemory: 100000000}");
+    group.startServers();
+  }
+
+  @AfterEach
+  void remove() {
+    try (local) {
+      if (group != null) {
+        group.close();
+      }
+    }
+  }
+
+  @Test
+  void aGroupWithoutDataRecoversFromAnyRestart() throws IOException {
+    assertThat(group.redis(THIRD, "CONFIG GET maxmemory")).endsWith("100000000");
+    group.project.compose("restart " + FIRST);
+    group.awaitReady();
+    for (List<String> replaced : List.of(List.of(SECOND), List.of(FIRST), group.servers)) {
+      write("SET key value");
+      write("DEL key");
+      group.replace(replaced);
+      group.awaitReady();
+      assertThat(group.redis(FIRST, "INFO replication")).contains("connected_slaves:2");
+    }
+  }
+
+  @Test
+  void aGroupWithDataWaitsForTheRecoveryInTheReadme() throws Exception {
+    write("SET order paid");
+    for (List<String> replaced : List.of(List.of(SECOND), List.of(FIRST), group.servers)) {
+      group.replace(replaced);
+      for (String server : replaced) {
+        group.awaitLog(server, "has data or election state");
+        assertThat(group.isReady(server)).isFalse();
+      }
+      Map<String, String> places = new HashMap<>(Map.of("ADDRESS", group.address(FIRST)));
+      for (String server : group.servers) {
+        places.put(
+            "kubectl exec " + server + " --", "docker exec " + group.project.container(server));
+      }
+      for (DocumentedCommand command : DocumentedCommand.of(HelmPodsIT.class)) {
+        group.project.run(command, places);
+      }
+      group.awaitReady();
+      for (String server : group.servers) {
+        assertThat(group.redis(server, "GET order")).isEqualTo("paid");
+      }
+    }
+  }
+
+  @Test
+  void aFirstServerThatHasLostItsVolumeIsNotPromoted() {
+    write("SET order paid");
+    group.project.compose("rm --stop --force " + FIRST);
+    group.project.run("docker volume rm " + group.project.name + "_" + FIRST);
+    group.project.compose("up --detach " + FIRST);
+
+    group.awaitLog(FIRST, "has data or election state");
+    assertThat(group.redis(FIRST, "ROLE")).startsWith("slave");
+    assertThat(group.redis(SECOND, "GET order")).isEqualTo("paid");
+  }
+
+  @Test
+  void aRestartedServerJoinsTheMasterThatAnOperatorHasChosen() throws IOException {
+    group.redis(THIRD, "REPLICAOF NO ONE");
+    group.replace(List.of(FIRST));
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(group.redis(THIRD, "INFO replication")).contains("connected_slaves:2"));
+  }
+
+  @Test
+  void aServerOfAnotherGroupGetsNoRole() throws IOException {
+    group.redis(THIRD, "ACL DELUSER replication-shop-redis.db");
+    group.replace(List.of(FIRST));
+
+    group.awaitLog(FIRST, "lacks the group's replication user");
+    assertThat(group.redis(THIRD, "ROLE")).doesNotContain(group.address(FIRST));
+  }
+
+  @Test
+  void aPasswordWithALineBreakIsRefused() throws IOException {
+    group.project.override(THIRD, "environment", Map.of("REDIS_PASSWORD", "change-me\n"));
+    group.replace(List.of(THIRD));
+
+    group.awaitLog(THIRD, "REDIS_PASSWORD contains a line break");
+  }
+
+  /** Returns when all servers have the same number of keys. */
+  private void write(String command) {
+    await().untilAsserted(() -> assertThat(group.redis(FIRST, command)).isIn("OK", "1"));
+    String keys = group.redis(FIRST, "DBSIZE");
+    await()
+        .until(() -> group.servers.stream().allMatch(s -> group.redis(s, "DBSIZE").equals(keys)));
+  }
+}
