@@ -4,6 +4,16 @@
 set -u
 export REDISCLI_AUTH="$REDIS_PASSWORD"
 
+# Sends the commands $2 to the host $1, and waits for at most 5 s. BusyBox's timeout would leave a zombie process in each call.
+send() {
+  printf '%b\n' "$2" | redis-cli -h "$1" 2>&1 &
+  tenths=0
+  while sleep 0.1 && kill -0 $! 2>/dev/null; do
+    [ $((tenths += 1)) -lt 50 ] || { kill $!; break; }
+  done
+  wait
+}
+
 has() {
   printf '%s\n' "$reply" | grep -Eq "$1"
 }
@@ -21,7 +31,7 @@ leave() {
 survey() {
   addresses='' master='' obstacle='' linked='' seen=''
   for host in $REDIS_HOSTS; do
-    reply=$(printf 'INFO\nCONFIG GET ignore-warnings\nACL USERS\nCLIENT INFO\n' | timeout 5 redis-cli -h "$host" 2>&1)
+    reply=$(send "$host" 'INFO\nCONFIG GET ignore-warnings\nACL USERS\nCLIENT INFO')
     id=$(printf '%s\n' "$reply" | grep '^run_id:')
     address=$(printf '%s\n' "$reply" | sed -n 's/^id=.* laddr=\[\{0,1\}\([^] ]*\)\]\{0,1\}:6379 .*/\1/p')
     if has 'AUTH failed' || ! has '^loading:0' || ! has '^ignore-warnings' || [ -z "$address" ]; then
@@ -45,7 +55,7 @@ survey() {
 }
 
 replicaof() {
-  timeout 5 redis-cli -h "$1" REPLICAOF "$2" "$3" | grep -q '^OK'
+  send "$1" "REPLICAOF $2 $3" | grep -q '^OK'
 }
 
 # The scripts of all servers choose the same master, so they can run at the same time.

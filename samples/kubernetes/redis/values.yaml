@@ -6,7 +6,7 @@ nodes: 3
 # The number of servers that the monitors and the printed settings list. 0 lists all of them. Set it only during scaling.
 listedNodes: 0
 
-# The resources' names begin with this name. The default is the release's name and "-redis". Never change it after the installation.
+# The resources' names begin with this name. The default is the release's name and "-redis", or the subchart's alias. Never change it after the installation.
 fullnameOverride: ""
 
 # An official image of Redis 6.2 or later, or of Valkey (valkey/valkey).
@@ -32,7 +32,7 @@ auth:
   replicationUser: ""
 
 # Further lines for redis.conf, which take precedence, such as {maxmemory: 2gb, maxmemory-policy: allkeys-lru}.
-# A list repeats the setting. The schema rejects the settings for roles, passwords, addresses and the data directory.
+# A list repeats the setting. README.md lists the settings that the chart rejects.
 config: {}
 
 # Settings of Jedis Failover besides "nodes" and "password". The monitors use them, and the notes print them for the application.

@@ -1,6 +1,7 @@
 {{- define "redis.haproxy" -}}
 global
-  maxconn {{ int .Values.proxy.maxConnections }}
+  # The probes must get a connection while the clients have reached their limit.
+  maxconn {{ add .Values.proxy.maxConnections 20 }}
   # A stopping proxy no longer checks the servers, and pooled connections would never end.
   hard-stop-after 2s
 
@@ -20,6 +21,7 @@ defaults
 
 frontend master
   bind :6379
+  maxconn {{ int .Values.proxy.maxConnections }}
   # HAProxy counts every server as up until its first check.
   tcp-request connection reject unless { var(proc.checked) -m found } { nbsrv(servers) eq 1 }
   default_backend servers

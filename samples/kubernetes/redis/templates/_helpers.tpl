@@ -1,6 +1,6 @@
 {{/* The name of the StatefulSet and of its headless Service. All other names begin with it. */}}
 {{- define "redis.name" -}}
-{{ .Values.fullnameOverride | default (printf "%s-redis" .Release.Name) }}
+{{ .Values.fullnameOverride | default (printf "%s-%s" .Release.Name .Chart.Name) }}
 {{- end }}
 
 {{- define "redis.secret" -}}

@@ -19,15 +19,31 @@
 {{- fail "The monitors need your own image. Set monitors.image.repository and monitors.image.tag." }}
 {{- end }}
 
-{{- if ge (int (index (.Values.config | default dict) "min-replicas-to-write")) $nodes }}
+{{- with .Values.config }}
+{{- if ge (int (get . "min-replicas-to-write")) $nodes }}
 {{- fail "config.min-replicas-to-write must be less than nodes, or the master rejects every write." }}
+{{- end }}
+{{- end }}
+
+{{- $conf := get (include "redis.files" . | fromYaml) "redis.conf" }}
+{{- if regexMatch "(?im)^appendonly\\W+no\\b" $conf }}
+{{- fail "config.appendonly must stay on. The servers save no snapshot when they stop, so a restart would lose data." }}
+{{- end }}
+{{- with regexFind "(?im)^rename-command\\W+(acl|auth|client|config|info|ping|psync|quit|replconf|replicaof|slaveof)\\b" $conf }}
+{{- fail (printf "config has '%s', but the start scripts, the probes or replication need that command." .) }}
 {{- end }}
 
 {{- if le (mul $listed 2) $nodes }}
 {{- fail (printf "listedNodes is %d, but the clients must list a majority of the %d servers. Remove fewer servers at a time." $listed $nodes) }}
 {{- end }}
 
-{{- $running := dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) | int }}
+{{- /* Without a cluster, as in "helm template", lookup finds nothing. */}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
+{{- $running := int .spec.replicas }}
+{{- $restarts := ne (dig "annotations" "checksum/template" "" .metadata) (include "redis.serverPod" $ | sha256sum) }}
 {{- if le (mul $nodes 2) $running }}
 {{- fail (printf "nodes is %d, but a majority of the current %d servers must remain. Remove fewer servers at a time." $nodes $running) }}
+{{- else if and (lt $nodes $running) $restarts }}
+{{- fail (printf "This upgrade would remove servers while it restarts the others, which stops writes. Set nodes=%d, or scale down in a separate upgrade." $running) }}
+{{- end }}
 {{- end }}

@@ -45,6 +45,13 @@ final class HelmChart {
     Files.writeString(directory.resolve("templates/notes.yaml"), NOTES);
   }
 
+  /** Replaces the copy with a chart that has this {@code Chart.yaml}, and contains the copy. */
+  void makeSubchartOf(String parent) throws IOException {
+    Path moved = Files.move(directory, directory.resolveSibling("moved"));
+    Files.move(moved, Files.createDirectories(directory.resolve("charts")).resolve("redis"));
+    Files.writeString(directory.resolve("Chart.yaml"), parent);
+  }
+
   record Result(int status, String output) {}
 
   /** The resources of one release. */

@@ -150,6 +150,8 @@ class HelmChartIT {
           config: {user: [default on nopass]}               | user
           config: {min-replicas-to-write: 0}                | min-replicas-to-write
           config: {min-replicas-to-write: 3}                | less than nodes
+          config: {appendonly: no}                          | appendonly must stay on
+          config: {rename-command: [KEYS "", config ""]}    | rename-command config
           auth: {password: ""}                              | Set auth.password or auth.existingSecret
           auth: {password: "pass\\n"}                       | password
           auth: {existingSecret: redis}                     | would be ignored
@@ -254,6 +256,24 @@ class HelmChartIT {
     Release first = chart.render(EVERYTHING);
     Release second = chart.renderAs("shop-redis", EVERYTHING);
     assertThat(identities(first)).doesNotContainAnyElementsOf(identities(second));
+  }
+
+  @Test
+  void twoAliasesOfTheSubchartShareNoName() throws IOException {
+    String parent =
+        """
+        apiVersion: v2
+        name: shop
+        version: 1.0.0
+        dependencies:
+          - {name: redis, version: "*", alias: cache}
+          - {name: redis, version: "*", alias: queue}
+        """;
+    chart.makeSubchartOf(parent);
+    Release release = chart.render("{cache: {%s}, queue: {%<s}}".formatted(PASSWORD));
+    assertThat(release.workloads())
+        .extracting(workload -> (String) at(workload, "metadata", "name"))
+        .containsExactlyInAnyOrder("shop-cache", "shop-queue");
   }
 
   private static List<Object> identities(Release release) {

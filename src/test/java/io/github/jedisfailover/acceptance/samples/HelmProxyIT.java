@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Runs the chart's proxy in front of its servers, with plain Jedis as the client. */
@@ -30,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class HelmProxyIT {
   private static final String PROXY = "shop-redis-proxy-0";
   private static final String MONITOR = "shop-redis-monitor-0";
+  private static final int MAX_CONNECTIONS = 5;
 
   private final RedisServers local = RedisServers.open();
   private final int port = local.ports().any(RedisServers.LOOPBACK);
@@ -43,7 +46,7 @@ class HelmProxyIT {
         ChartDeployment.image(System.getenv().getOrDefault("HAPROXY_IMAGE", "haproxy:3.0"));
     Object values =
         Map.of(
-            "proxy", Map.of("enabled", true, "image", image),
+            "proxy", Map.of("enabled", true, "image", image, "maxConnections", MAX_CONNECTIONS),
             "monitors", Map.of("enabled", true, "image", ChartDeployment.image(monitorImage)));
     group = new ChartDeployment(local, nodes, new Gson().toJson(values));
     group.project.place(PROXY, 100);
@@ -113,6 +116,18 @@ class HelmProxyIT {
     awaitProbe(200);
   }
 
+  /** Otherwise the kubelet would restart a proxy that is merely full. */
+  @Test
+  void itAnswersProbesAtItsLimitOfConnections() throws Exception {
+    install(3);
+    List<Jedis> clients = Stream.generate(this::connect).limit(MAX_CONNECTIONS).toList();
+    try {
+      assertThat(probe("/livez")).isEqualTo(200);
+    } finally {
+      clients.forEach(Jedis::close);
+    }
+  }
+
   private void startTheMonitor() throws IOException {
     Path context = local.scratch("monitor");
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of("target"), "*-cli.jar")) {
@@ -145,9 +160,9 @@ class HelmProxyIT {
     }
   }
 
-  /** A blocking command without a limit ends only if the connection is closed or times out. */
+  /** A replica would keep the subscription, so it ends only if the proxy closes it. */
   private static void assertIsClosed(Jedis held) {
-    assertThatThrownBy(() -> held.blpop(0, "empty"))
+    assertThatThrownBy(() -> held.subscribe(new JedisPubSub() {}, "channel"))
         .isInstanceOf(JedisConnectionException.class)
         .hasMessageNotContaining("timed out");
   }
@@ -158,11 +173,20 @@ class HelmProxyIT {
   }
 
   private void awaitProbe(int status) {
-    URI probe = URI.create("http://" + RedisServers.LOOPBACK + ":" + probePort + "/master");
     await("the probe returns " + status)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> ((HttpURLConnection) probe.toURL().openConnection()).getResponseCode() == status);
+        .until(() -> probe("/master") == status);
+  }
+
+  private int probe(String path) throws IOException {
+    URI uri = URI.create("http://" + RedisServers.LOOPBACK + ":" + probePort + path);
+    HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+    connection.setReadTimeout((int) Waits.DEFAULT.toMillis());
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
   }
 
   private Jedis connect() {
