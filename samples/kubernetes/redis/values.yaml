@@ -69,7 +69,7 @@ proxy:
     repository: haproxy
     tag: "3.0"
     pullPolicy: IfNotPresent
-  # The limit of each pod.
+  # The limit of each pod. Further clients wait, and their commands can still run after they have timed out.
   maxConnections: 5000
   service:
     type: ClusterIP

@@ -19,9 +19,9 @@
 {{- fail "The monitors need your own image. Set monitors.image.repository and monitors.image.tag." }}
 {{- end }}
 
-{{- with .Values.config }}
-{{- if ge (int (get . "min-replicas-to-write")) $nodes }}
-{{- fail "config.min-replicas-to-write must be less than nodes, or the master rejects every write." }}
+{{- range $setting, $replicas := pick (.Values.config | default dict) "min-replicas-to-write" "min-slaves-to-write" }}
+{{- if ge (int $replicas) $nodes }}
+{{- fail (printf "config.%s must be less than nodes, or the master rejects every write." $setting) }}
 {{- end }}
 {{- end }}
 
@@ -29,8 +29,11 @@
 {{- if regexMatch "(?im)^appendonly\\W+no\\b" $conf }}
 {{- fail "config.appendonly must stay on. The servers save no snapshot when they stop, so a restart would lose data." }}
 {{- end }}
-{{- with regexFind "(?im)^rename-command\\W+(acl|auth|client|config|info|ping|psync|quit|replconf|replicaof|slaveof)\\b" $conf }}
-{{- fail (printf "config has '%s', but the start scripts, the probes or replication need that command." .) }}
+{{- with regexFind "(?im)^rename-command\\W+(acl|auth|client|config|exec|info|multi|ping|psync|quit|replconf|replicaof|select|slaveof)\\b" $conf }}
+{{- fail (printf "config has '%s', but the start scripts, the probes, replication or the append-only file need that command." .) }}
+{{- end }}
+{{- with regexFind "(?im)^rename-command\\W+(publish|pubsub|subscribe)[\"']? +(\"\"|'')" $conf }}
+{{- fail (printf "config has '%s', but the monitors need that command. Give it another name instead, and set failover.renameCommand." .) }}
 {{- end }}
 
 {{- if le (mul $listed 2) $nodes }}

@@ -150,8 +150,11 @@ class HelmChartIT {
           config: {user: [default on nopass]}               | user
           config: {min-replicas-to-write: 0}                | min-replicas-to-write
           config: {min-replicas-to-write: 3}                | less than nodes
+          config: {min-slaves-to-write: 3}                  | less than nodes
           config: {appendonly: no}                          | appendonly must stay on
           config: {rename-command: [KEYS "", config ""]}    | rename-command config
+          config: {rename-command: SELECT ""}               | rename-command SELECT
+          config: {rename-command: PUBSUB ""}               | the monitors need that command
           auth: {password: ""}                              | Set auth.password or auth.existingSecret
           auth: {password: "pass\\n"}                       | password
           auth: {existingSecret: redis}                     | would be ignored
