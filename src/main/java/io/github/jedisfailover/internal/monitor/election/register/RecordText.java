@@ -170,7 +170,7 @@ final class RecordText {
 
     String word(String key, int index) {
       List<String> words = words(key);
-      if (index >= words.size()) {
+      if (index >= words.size() || words.get(index).isEmpty()) {
         throw new IllegalArgumentException("'" + key + "' is missing");
       }
       return words.get(index);

@@ -69,6 +69,13 @@ class RecordTextFuzzTest {
   }
 
   @Test
+  void anEmptyFieldIsRejected() {
+    String lines = lines(RandomRecords.any(new Random(1)));
+    String word = pack(lines.replaceFirst("^group \\S+ ", "$0 "));
+    assertThatIllegalArgumentException().isThrownBy(() -> RecordText.decode(word));
+  }
+
+  @Test
   void aWordThatExpandsEnormouslyIsRejected() {
     String word = pack(lines(RandomRecords.any(new Random(1))) + "\n".repeat(1_000_000));
     assertThatIllegalArgumentException().isThrownBy(() -> RecordText.decode(word));
