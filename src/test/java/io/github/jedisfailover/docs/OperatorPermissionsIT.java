@@ -40,7 +40,7 @@ class OperatorPermissionsIT {
    * group.
    */
   private static final Set<String> OF_OTHERS =
-      Set.of("get", "set", "watch", "wait", "hpttl", "touch", "acl|list", "save");
+      Set.of("get", "set", "watch", "wait", "hpttl", "pexpireat", "touch", "acl|list", "save");
 
   /** It would grant every other permission. The security page gives an alternative. */
   private static final String WITHHELD = "acl|setuser";

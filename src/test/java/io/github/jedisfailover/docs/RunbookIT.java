@@ -111,6 +111,10 @@ class RunbookIT {
         start();
         group.awaitMasterOtherThan(freeze());
       }
+      case "The master is slow" -> {
+        start();
+        again = () -> group.master().command("CLIENT", "PAUSE", "500", "ALL");
+      }
       case "A replica does not follow" -> {
         start();
         RedisNode replica = group.nodes().get(1);
