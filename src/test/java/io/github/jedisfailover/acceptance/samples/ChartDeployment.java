@@ -55,8 +55,10 @@ final class ChartDeployment implements AutoCloseable {
     project.compose("up --detach " + String.join(" ", replaced));
   }
 
+  /** Also waits for the start scripts, because one that still runs can undo a change of roles. */
   void awaitReady() {
     await("all servers are ready").until(() -> servers.stream().allMatch(this::isReady));
+    servers.forEach(server -> awaitLog(server, "The group "));
   }
 
   boolean isReady(String server) {
