@@ -247,10 +247,11 @@ class HelmChartIT {
     assertThat(pod).containsAllEntriesOf(new Yaml().load(scheduling));
     assertThat(Map.copyOf(at(pod, "securityContext")).keySet())
         .containsOnly("runAsNonRoot", "seccompProfile");
-    assertThat((Object) at(pod, "topologySpreadConstraints", 0, "labelSelector"))
-        .isEqualTo(servers.get("selector"));
+    Object spread = at(pod, "topologySpreadConstraints", 0, "labelSelector");
+    assertThat(spread).isEqualTo(servers.get("selector"));
     assertThat(KubernetesSample.container(servers)).containsEntry("image", "valkey/valkey:9");
-    assertThat((Object) at(pod, "containers", 0, "resources", "limits", "memory")).isEqualTo("2Gi");
+    Map<String, Object> limits = at(pod, "containers", 0, "resources", "limits");
+    assertThat(limits).containsEntry("memory", "2Gi");
     assertThat(at(servers, "volumeClaimTemplates", 0, "spec").toString()).contains("fast", "20Gi");
   }
 
