@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.startup;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.FailoverPipeline;
@@ -52,6 +53,9 @@ class UndeployIT {
       Reference<ClassLoader> loader =
           container.submit(() -> deploy(ownClasses, settings + " nodes=" + nodes)).get();
       replaceCachedRecordType();
+      if (Runtime.version().feature() > 17) {
+        clearSoftReferences();
+      }
       await("the collection of the class loader")
           .until(
               () -> {
@@ -92,6 +96,13 @@ class UndeployIT {
       ObjectMethods.bootstrap(
           MethodHandles.lookup(), method, MethodHandle.class, String.class, "text", component);
     }
+  }
+
+  /** Java 25 keeps linked types softly reachable until it would run out of memory. */
+  private static void clearSoftReferences() {
+    int length = Math.toIntExact(Runtime.getRuntime().maxMemory() / Long.BYTES + 1);
+    assertThatThrownBy(() -> Reference.reachabilityFence(new long[length]))
+        .isInstanceOf(OutOfMemoryError.class);
   }
 
   /** Provides all classes except those that the application brings. */
