@@ -98,7 +98,7 @@ class UndeployIT {
     }
   }
 
-  /** Java 25 keeps linked types softly reachable until it would run out of memory. */
+  /** On Java 25, the class loader stays softly reachable until the JVM needs the memory. */
   private static void clearSoftReferences() {
     int length = Math.toIntExact(Runtime.getRuntime().maxMemory() / Long.BYTES + 1);
     assertThatThrownBy(() -> Reference.reachabilityFence(new long[length]))
