@@ -370,9 +370,7 @@ class ArchitectureTest {
                 .and(
                     not(
                         resideInAnyPackage(
-                            HA + ".internal.base.settings",
-                            HA + ".internal.base.jedis",
-                            HA + ".internal.base.jedis.members")))
+                            HA + ".internal.base.settings", HA + ".internal.base.jedis")))
                 .and(
                     not(
                         belongToAnyOf(

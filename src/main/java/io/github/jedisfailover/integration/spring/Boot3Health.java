@@ -3,7 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.integration.spring;
 
-import static io.github.jedisfailover.internal.base.jedis.members.ExpectedMember.constructor;
-import static io.github.jedisfailover.internal.base.jedis.members.ExpectedMember.field;
-import static io.github.jedisfailover.internal.base.jedis.members.ExpectedMember.method;
+import static io.github.jedisfailover.internal.base.jedis.ExpectedMember.constructor;
+import static io.github.jedisfailover.internal.base.jedis.ExpectedMember.field;
+import static io.github.jedisfailover.internal.base.jedis.ExpectedMember.method;
 
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;

@@ -3,8 +3,8 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
-import io.github.jedisfailover.internal.base.jedis.members.JedisMembers;
+import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
+import io.github.jedisfailover.internal.base.jedis.JedisMembers;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import io.github.jedisfailover.internal.base.jedis.members.ExpectedMember;
-import io.github.jedisfailover.internal.base.jedis.members.JedisMembers;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import io.github.jedisfailover.internal.base.jedis.members.JedisMembers;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -23,7 +23,6 @@ import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.pool.queue.HeldBackException;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
-import io.github.jedisfailover.internal.client.pool.stall.StallWatch;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election.warmup;
+package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.base.jedis.members;
+package io.github.jedisfailover.internal.base.jedis;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import java.lang.reflect.AccessibleObject;

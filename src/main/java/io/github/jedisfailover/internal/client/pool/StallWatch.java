@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool.stall;
+package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;

@@ -1,6 +1,6 @@
-package io.github.jedisfailover.internal.base.jedis.members;
+package io.github.jedisfailover.internal.base.jedis;
 
-import static io.github.jedisfailover.internal.base.jedis.members.ExpectedMember.field;
+import static io.github.jedisfailover.internal.base.jedis.ExpectedMember.field;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election.warmup;
+package io.github.jedisfailover.internal.monitor.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

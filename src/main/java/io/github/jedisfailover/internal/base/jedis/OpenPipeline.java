@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.base.jedis.pipeline;
+package io.github.jedisfailover.internal.base.jedis;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.text.ServerError;
