@@ -51,7 +51,8 @@ import redis.clients.jedis.params.XReadParams;
 class ConsumersIT {
   private static final int SIZE = 32;
   private static final int ALLOWANCE = 64;
-  private static final String FILLED = "blocking commands and subscriptions hold all";
+  private static final String FILLED =
+      "blocking commands, subscriptions and bound Jedis objects hold all";
   private static final String LARGE = "x".repeat(10_000); // It is never multiplexed.
 
   @RegisterExtension static final SharedGroup GROUP = new SharedGroup(2);

@@ -54,6 +54,11 @@ public final class OpenPipeline {
     due &= unread > 0;
   }
 
+  /** Returns whether closing must deliver commands. */
+  boolean isDue() {
+    return due;
+  }
+
   /** Forgets the commands, for example because the application has seen the connection fail. */
   public void clear() {
     requested(unread);

@@ -377,7 +377,7 @@ final class HealthRule {
       ConsumerLoad load = consumersOf(node);
       if (load.starvesCalls()) {
         degraded.add(
-            "Calls wait or fail, because blocking commands and subscriptions fill the pool of %s and hold %d connections. Set pool.maxTotal above the number of these consumers, or give them a separate client."
+            "Calls wait or fail, because blocking commands, subscriptions and bound Jedis objects fill the pool of %s and hold %d connections. Set pool.maxTotal above the number of these consumers, or give them a separate client."
                 .formatted(node.address(), load.connections()));
       }
     }
@@ -423,7 +423,7 @@ final class HealthRule {
   private static String text(ConsumerLoad load) {
     return load.connections() == 0
         ? ""
-        : "; blocking commands and subscriptions hold "
+        : "; blocking commands, subscriptions and bound Jedis objects hold "
             + load.connections()
             + (load.fillsPool() ? " and fill the pool" : "");
   }

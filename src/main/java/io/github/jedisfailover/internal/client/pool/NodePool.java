@@ -605,7 +605,7 @@ public final class NodePool {
               + pool.getNumActive()
               + " in use, "
               + held.get()
-              + " of them by blocking commands and subscriptions)",
+              + " of them by blocking commands, subscriptions and Jedis objects bound by SELECT or WATCH)",
           e);
     }
     return new LeaseFailedException(

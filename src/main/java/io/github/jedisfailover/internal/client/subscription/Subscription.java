@@ -52,6 +52,7 @@ public final class Subscription extends Connection {
   private volatile boolean hearsMaster; // by what it listens to
   private volatile boolean moves;
   private volatile boolean started;
+  private volatile boolean cancelled;
   // Of the reading thread:
   private final Backlog backlog = new Backlog();
   private Lane lane;
@@ -77,7 +78,7 @@ public final class Subscription extends Connection {
   }
 
   /** The listener's first read connects, so that it can unsubscribe while there is no master. */
-  public static Connection open(CallContext context, CallsInFlight calls, Object listener) {
+  public static Subscription open(CallContext context, CallsInFlight calls, Object listener) {
     return new Subscription(context, calls, listener);
   }
 
@@ -89,10 +90,10 @@ public final class Subscription extends Connection {
   }
 
   /** Unlike a reconnection, the first connection has the deadline of a call. */
-  private void start(BooleanSupplier cancelled) {
+  private void start(BooleanSupplier unwanted) {
     started = true;
     countedAsCall(true);
-    search.runUnless(cancelled, BORROW, intent(), turn, (node, rounds) -> connect(node));
+    search.runUnless(unwanted, BORROW, intent(), turn, (node, rounds) -> connect(node));
     if (protocol != RedisProtocol.RESP3 && isTokenBasedAuthenticationEnabled()) {
       throw new JedisException(
           "Subscriptions with token-based authentication are not supported with RESP2. Set the protocol to RESP3");
@@ -113,6 +114,22 @@ public final class Subscription extends Connection {
     lane = node;
     protocol = made.protocol();
     conversation.continueOn(made);
+    if (cancelled) {
+      made.cut();
+    }
+  }
+
+  /** Ends the subscription as closing the client does, without a server. Any thread may call it. */
+  public void cancel() {
+    cancelled = true;
+    PubSubLink link = conversation.link();
+    if (link != null) {
+      link.cut();
+    }
+  }
+
+  private boolean isOver() {
+    return cancelled || context.closed().getAsBoolean();
   }
 
   /**
@@ -155,7 +172,7 @@ public final class Subscription extends Connection {
   @Override
   public Object getUnflushedObject() {
     if (!started) {
-      start(conversation::wantsNothing);
+      start(() -> cancelled || conversation.wantsNothing());
     }
     tellGap();
     while (true) {
@@ -174,7 +191,7 @@ public final class Subscription extends Connection {
 
   /** Subscribes again first, so that a slow listener misses no more than a fast one. */
   private Object nextOfBacklog(boolean connected) {
-    if (context.closed().getAsBoolean()) {
+    if (isOver()) {
       backlog.clear();
       return null;
     }
@@ -269,7 +286,7 @@ public final class Subscription extends Connection {
     leave(broken);
     boolean moved = moves;
     moves = false;
-    if (!moved && !context.closed().getAsBoolean()) {
+    if (!moved && !isOver()) {
       log.info(
           "[{}] subscription on {} interrupted: {}",
           context.config().clientName(),
@@ -284,7 +301,7 @@ public final class Subscription extends Connection {
    * and a node that breaks each connection at once must not be called without a pause.
    */
   private void connectOrPause() {
-    if (conversation.endsHere(context.closed().getAsBoolean())) {
+    if (conversation.endsHere(isOver())) {
       return;
     }
     long pause = pauseNanos();

@@ -8,10 +8,10 @@ import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Counts the consumers of one pool, which are its blocking commands and subscriptions. Each
- * consumer within the allowance raises the pool's limit by one, and needs no place in its queue.
- * Only the number matters: when any consumer ends, one that was beyond the allowance moves into it.
- * Thread-safe.
+ * Counts the consumers of one pool, which are its blocking commands, subscriptions and bound
+ * objects. Each consumer within the allowance raises the pool's limit by one, and needs no place in
+ * its queue. Only the number matters: when any consumer ends, one that was beyond the allowance
+ * moves into it. Thread-safe.
  */
 @NullMarked
 public final class ConsumerPlaces {

@@ -102,8 +102,8 @@ public final class FilledPoolWatch implements TimeoutWatch.Timer {
     if (!logged) {
       logged = true;
       log.warn(
-          "[{}] blocking commands and subscriptions hold all {} connections to {}, so other calls"
-              + " that need the pool wait or fail. Set pool.maxTotal above the number of these"
+          "[{}] blocking commands, subscriptions and bound Jedis objects hold all {} connections to {},"
+              + " so other calls that need the pool wait or fail. Set pool.maxTotal above the number of these"
               + " consumers, or give them a separate client",
           poolName,
           consumers.limit(),
