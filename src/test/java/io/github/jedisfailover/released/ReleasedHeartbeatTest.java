@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.monitor.core.message.ErrorCounts;
 import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Reads heartbeats that release 8bcd6835 published for three Redis 6.2 nodes. A script had failed
  * on every node, and one replica had also rejected {@code FLUSHDB}. A switchover then promoted that
- * replica.
+ * replica. The heartbeat {@code recommended-preset} is from release e9481d0f and Redis 7.0.
  */
 class ReleasedHeartbeatTest {
   private static final NodeAddress FIRST_MASTER = NodeAddress.parse("127.0.83.1:24829");
@@ -51,9 +52,19 @@ class ReleasedHeartbeatTest {
                 new ErrorCounts(1, 2, Map.of(ErrorCounts.SCRIPTS, 1L))));
   }
 
+  @Test
+  void readsTheLeadersSettings() throws IOException {
+    Heartbeat heartbeat = Heartbeat.parse(message("recommended-preset")).orElseThrow();
+
+    assertThat(heartbeat.settings())
+        .containsEntry(AnnouncedSettings.DOWN_AFTER, "30s")
+        .containsEntry(AnnouncedSettings.UNREACHABLE_AFTER, "3s")
+        .containsEntry(AnnouncedSettings.HUNG_AFTER, "10s");
+  }
+
   /** The first line ends with the packed record, which may get additional fields. */
   @ParameterizedTest
-  @ValueSource(strings = {"diverged-replica", "diverged-master"})
+  @ValueSource(strings = {"diverged-replica", "diverged-master", "recommended-preset"})
   void writesEveryLineAgainInTheReleasedFormat(String name) throws IOException {
     String released = message(name);
     int recordStart = released.lastIndexOf(' ', released.indexOf('\n')) + 1;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.yaml.snakeyaml.Yaml;
 
 /** Renders a copy of the chart with Helm, which connects to no cluster for that. */
-final class HelmChart {
-  static final Path SOURCE = KubernetesSample.DIRECTORY.resolve("redis");
+public final class HelmChart {
+  public static final Path SOURCE = KubernetesSample.DIRECTORY.resolve("redis");
 
   /** {@code helm template} omits the notes, so the copy renders them as a resource. */
   private static final String NOTES =
@@ -31,7 +31,7 @@ final class HelmChart {
   final Path directory;
 
   /** Skips the test if Helm is missing. */
-  HelmChart(Path scratch) throws IOException {
+  public HelmChart(Path scratch) throws IOException {
     Assumptions.assumeTrue(
         SearchPath.find("helm").isPresent(),
         "Helm is not installed"
@@ -55,7 +55,7 @@ final class HelmChart {
   record Result(int status, String output) {}
 
   /** The resources of one release. */
-  record Release(List<Map<String, Object>> resources) {
+  public record Release(List<Map<String, Object>> resources) {
     List<Map<String, Object>> ofKind(String... kinds) {
       return resources.stream().filter(r -> List.of(kinds).contains(r.get("kind"))).toList();
     }
@@ -71,7 +71,7 @@ final class HelmChart {
       return ofKind("StatefulSet", "Deployment");
     }
 
-    Map<String, Object> servers() {
+    public Map<String, Object> servers() {
       return at(ofKind("StatefulSet"), 0, "spec");
     }
 
@@ -81,7 +81,7 @@ final class HelmChart {
   }
 
   /** Renders the release {@code shop}. A later file of values takes precedence. */
-  Release render(String... values) throws IOException {
+  public Release render(String... values) throws IOException {
     return renderAs("shop", values);
   }
 
