@@ -23,7 +23,6 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -137,7 +136,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379.
+   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379. An
+   * argument may be a comma-separated list.
    *
    * @param addresses 1 to 100 different addresses
    * @return this builder
@@ -597,13 +597,14 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * As {@link #sentinels(NodeAddress...)}, each {@code host:port}, or {@code host} for port 26379.
+   * An argument may be a comma-separated list.
    *
    * @param addresses 1 to 15 different addresses
    * @return this builder
    * @throws IllegalArgumentException if an address is invalid or given twice
    */
   public final B sentinels(String... addresses) {
-    return sentinels(Arrays.stream(addresses).map(Addresses::monitor).toArray(NodeAddress[]::new));
+    return sentinels(Addresses.monitors("sentinels", addresses));
   }
 
   /**

@@ -10,7 +10,6 @@ import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.internal.client.LiveSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -154,14 +153,15 @@ public final class FailoverSettings {
   }
 
   /**
-   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379.
+   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379. An
+   * argument may be a comma-separated list.
    *
    * @param addresses 1 to 100 different addresses
    * @return these settings
    * @throws IllegalArgumentException if an address is invalid or given twice
    */
   public FailoverSettings nodes(String... addresses) {
-    return nodes(Arrays.stream(addresses).map(Addresses::node).toArray(NodeAddress[]::new));
+    return nodes(Addresses.nodes("nodes", addresses));
   }
 
   /**

@@ -120,7 +120,9 @@ class SettingMessagesTest {
         row(
             () -> FailoverConfig.builder().nodes("a:1", "A:1"),
             "nodes must be different addresses, was [a:1, a:1]"),
-        row(() -> FailoverConfig.builder().nodes(":1"), "address must be host:port, was ':1'"),
+        row(
+            () -> FailoverConfig.builder().nodes(":1"),
+            "nodes: address must be host:port, was ':1'"),
         row(
             () -> FailoverConfig.builder().masterName(""),
             "masterName must be 1..128 printable ASCII characters without spaces or commas, was"

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.base.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +26,40 @@ public final class Addresses {
   /** Parses the address of a monitor or a Sentinel; the default port is 26379. */
   public static NodeAddress monitor(String text) {
     return parse(text, SENTINEL_PORT);
+  }
+
+  /**
+   * Parses the arguments of a setter for Redis servers. Each may be a comma-separated list.
+   *
+   * @param setting the name for messages
+   */
+  public static NodeAddress[] nodes(String setting, String... lists) {
+    return parseAll(setting, lists, REDIS_PORT);
+  }
+
+  /** Works like {@link #nodes} for monitors and Sentinels. */
+  public static NodeAddress[] monitors(String setting, String... lists) {
+    return parseAll(setting, lists, SENTINEL_PORT);
+  }
+
+  private static NodeAddress[] parseAll(String setting, String[] lists, int defaultPort) {
+    List<NodeAddress> addresses = new ArrayList<>();
+    for (String list : lists) {
+      for (String entry : Objects.requireNonNull(list, setting).split(",", -1)) {
+        if (entry.isBlank()) {
+          // The message omits the list, because another entry may be a URL with a password.
+          throw new IllegalArgumentException(
+              "%s must be a comma-separated list without empty entries, but entry %d is empty"
+                  .formatted(setting, addresses.size() + 1));
+        }
+        try {
+          addresses.add(parse(entry, defaultPort));
+        } catch (IllegalArgumentException e) {
+          throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
+        }
+      }
+    }
+    return addresses.toArray(NodeAddress[]::new);
   }
 
   private static NodeAddress parse(String text, int defaultPort) {
