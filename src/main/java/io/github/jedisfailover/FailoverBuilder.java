@@ -173,6 +173,44 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets the ACL user for the Redis servers; by default the user {@code default}. It requires a
+   * password, and overrides the user of {@link #clientConfig} in any order. Among this setter,
+   * {@link #uri} and {@link #settings(Map)}, the last call that names a user wins.
+   *
+   * @param user the user's name
+   * @return this builder
+   * @throws IllegalArgumentException if the name is empty
+   */
+  public final B user(String user) {
+    return credential("user", user, "for the default user");
+  }
+
+  /**
+   * Sets the password for the Redis servers; by default there is none. The monitor also uses it,
+   * unless it has its own credentials. Sentinels use {@link #sentinelClientConfig} instead.
+   *
+   * <p>It overrides the password and the credentials provider of {@link #clientConfig} in any
+   * order, but not an {@code AuthXManager}. Among this setter, {@link #uri} and {@link
+   * #settings(Map)}, the last call that has a password wins.
+   *
+   * @param password the password, without percent-encoding
+   * @return this builder
+   * @throws IllegalArgumentException if the password is empty
+   */
+  public final B password(String password) {
+    return credential("password", password, "for servers without a password");
+  }
+
+  /** A missing value usually comes from an unset environment variable, so it is not ignored. */
+  private B credential(String name, String value, String whenToOmit) {
+    String advice = ". Leave it unset " + whenToOmit;
+    if (Objects.requireNonNull(value, name + " must not be null" + advice).isEmpty()) {
+      throw new IllegalArgumentException(name + " must not be empty" + advice);
+    }
+    return settings(Map.of(name, value));
+  }
+
+  /**
    * How to connect: credentials, TLS, time-outs, protocol, database; default Jedis' own defaults.
    * The protocol is settled once, see {@link RedisFailover#clientConfig()}.
    *

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.DefaultRedisCredentialsProvider;
@@ -29,10 +30,11 @@ final class LoginDraft {
 
   /** On top of what the application configured. */
   JedisClientConfig nodes(JedisClientConfig given) {
-    check();
+    String secret = user != null && password == null ? fixedPassword(given) : password;
+    check(secret);
     DefaultJedisClientConfig.Builder config = DefaultJedisClientConfig.builder().from(given);
     changes.forEach(c -> c.accept(config));
-    login(config, given, user, password);
+    login(config, given, user, secret);
     tls(config, tls);
     if (mapper != null) {
       config.hostAndPortMapper(mapper);
@@ -93,8 +95,16 @@ final class LoginDraft {
     }
   }
 
-  private void check() {
-    if (user != null && password == null) {
+  /** Returns null for rotating credentials, which a copy of their password would freeze. */
+  private static String fixedPassword(JedisClientConfig given) {
+    Supplier<RedisCredentials> provider = given.getCredentialsProvider();
+    boolean fixed =
+        provider == null || provider.getClass() == DefaultRedisCredentialsProvider.class;
+    return fixed && given.getAuthXManager() == null ? given.getPassword() : null;
+  }
+
+  private void check(String nodePassword) {
+    if (user != null && nodePassword == null) {
       throw new IllegalArgumentException(
           "password must be set when user is set. In a URI, write user:password@host, or"
               + " :password@host for the default user");
