@@ -191,7 +191,7 @@ final class Startup {
                 || time.elapsedMillis() >= MAX_TIMEOUTS * config.startTimeout().toMillis();
         String refusal = source instanceof BuiltInSource builtIn ? builtIn.refusal() : "";
         if (!refusal.isEmpty() && (expired || !refusal.contains(ServerError.WRONGPASS.name()))) {
-          throw failed(servers.explain(refusal) + ".", null);
+          throw refused(refusal, servers.explain(refusal));
         }
         if (expired || diagnosing && servers.diagnosis().isPermanent()) {
           StartupDiagnosis diagnosis = servers.diagnosis();
@@ -248,6 +248,15 @@ final class Startup {
             .map(o -> " " + o + ".")
             .collect(Collectors.joining())
         : "";
+  }
+
+  /** Node election has already logged its refusal, so only another explanation is logged. */
+  private MasterUnavailableException refused(String refusal, String explanation) {
+    String reason = explanation + ".";
+    return explanation.equals(refusal) && Opinions.of(source).electedByNodes()
+        ? new MasterUnavailableException(
+            GroupName.HEADING.formatted(config.masterName()) + reason, null)
+        : failed(reason, null);
   }
 
   private MasterUnavailableException failed(String reason, @Nullable JedisException cause) {

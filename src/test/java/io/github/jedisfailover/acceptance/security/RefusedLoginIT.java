@@ -70,7 +70,7 @@ class RefusedLoginIT {
         redis.command("CLIENT", "KILL", "USER", "watch");
         String down = "+sdown master m 127.0.0.1 " + redis.port();
         await().until(() -> events.contains(down));
-        assertThat(lines.with(redis + " rejects the monitor's credentials and counts as down"))
+        assertThat(lines.with(redis + " rejects the credentials and counts as down"))
             .as("once, however often it is tried")
             .hasSize(1);
 

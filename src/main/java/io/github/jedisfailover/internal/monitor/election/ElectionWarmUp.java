@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
@@ -99,7 +100,8 @@ public final class ElectionWarmUp {
             true,
             Departures.ALL,
             () -> now,
-            Author.NONE);
+            Author.NONE,
+            LoginSource.APPLICATION);
     inputs.clear();
     inputs.add(new ElectionInput.Nodes(new CoreInput.Seeds(GROUP, NODES, Map.of()), Map.of()));
     NODES.forEach(node -> inputs.add(new ElectionInput.Subscribed(node, "")));

@@ -238,9 +238,10 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   public LinkAccess access(Target target) {
     return target instanceof Target.Redis node
         ? LinkAccess.ofApplication(
-            groups.clientConfig(node.master()),
-            (command, any) ->
-                Objects.requireNonNull(masters.get(node.master())).commandName(command))
+                groups.clientConfig(node.master()),
+                (command, any) ->
+                    Objects.requireNonNull(masters.get(node.master())).commandName(command))
+            .withLoginSource(groups.loginSource(node.master()))
         : LinkAccess.ofApplication(VoterLogin.of(setup.config()).build());
   }
 

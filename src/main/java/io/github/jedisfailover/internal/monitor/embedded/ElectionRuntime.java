@@ -189,7 +189,8 @@ public final class ElectionRuntime implements AutoCloseable {
             Entropy.generator(),
             new Author(
                 threads.owner() + HostName.own().map(" on "::concat).orElse(""),
-                () -> clock.wallNow().getEpochSecond()));
+                () -> clock.wallNow().getEpochSecond()),
+            MonitorConfigs.loginSource(config));
     private long wakeAt = clock.millis();
     private int undecided;
 

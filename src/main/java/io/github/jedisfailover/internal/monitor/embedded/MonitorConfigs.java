@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.WhenUncertain;
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.time.Duration;
@@ -33,6 +34,10 @@ public final class MonitorConfigs {
             config.unreachableAfter().orElse(Duration.ZERO).toMillis())
         .with(MasterOption.HUNG_AFTER, config.hungAfter().orElse(Duration.ZERO).toMillis())
         .withRenamed(config.renamedCommands());
+  }
+
+  public static LoginSource loginSource(MonitorConfig config) {
+    return config.credentials().isPresent() ? LoginSource.MONITOR : LoginSource.APPLICATION;
   }
 
   /** The client's connection settings, with the monitor's credentials if it has its own. */

@@ -146,7 +146,7 @@ public final class MonitorRuntime implements AutoCloseable {
     }
     FailoverConfig asMonitor =
         group.toBuilder().clientConfig(MonitorConfigs.login(group, settings)).build();
-    if (groups.add(asMonitor)) {
+    if (groups.add(asMonitor, MonitorConfigs.loginSource(settings))) {
       open.watch(asMonitor, settings);
     } else {
       log.debug("[{}] {} is already monitored", setup.owner(), group.masterName());

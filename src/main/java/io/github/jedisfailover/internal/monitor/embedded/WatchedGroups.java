@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressChoice;
@@ -25,11 +26,12 @@ final class WatchedGroups implements AutoCloseable {
   private final Map<String, SeedNames> seeds = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  private record Group(FailoverConfig config, TopologyFeed feed) {}
+  private record Group(FailoverConfig config, LoginSource login, TopologyFeed feed) {}
 
   /** Returns {@code false} if the name is taken: the first group with it counts. */
-  boolean add(FailoverConfig group) {
-    return groups.putIfAbsent(group.masterName(), new Group(group, new TopologyFeed())) == null;
+  boolean add(FailoverConfig group, LoginSource login) {
+    return groups.putIfAbsent(group.masterName(), new Group(group, login, new TopologyFeed()))
+        == null;
   }
 
   boolean contains(String masterName) {
@@ -39,6 +41,10 @@ final class WatchedGroups implements AutoCloseable {
   /** How the application connects to the nodes of a group that was added. */
   JedisClientConfig clientConfig(String masterName) {
     return groups.get(masterName).config().clientConfig();
+  }
+
+  LoginSource loginSource(String masterName) {
+    return groups.get(masterName).login();
   }
 
   /** Looks for a master on a thread of its own; ends with {@link #close()}. */

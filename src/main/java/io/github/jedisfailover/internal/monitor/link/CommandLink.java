@@ -179,10 +179,11 @@ final class CommandLink implements Link, Runnable {
     boolean refused = REFUSALS.contains(ServerError.of(answer)) || answer.startsWith("ERR AUTH");
     if (refused && !loginRefused) {
       log.warn(
-          "[{}] {} rejects the monitor's credentials and counts as down: {}. Correct the"
+          "[{}] {} rejects {} credentials and counts as down: {}. Correct the"
               + " user, password or ACL permissions",
           owner,
           target.address(),
+          access.loginSource().determiner(),
           answer);
     }
     loginRefused = refused;

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
@@ -45,13 +46,16 @@ public final class LinkAccess {
 
   private final Optional<LinkOutlet> outlet;
   private final boolean greetedByJedis;
+  private final LoginSource loginSource;
 
   private LinkAccess(
       JedisClientConfig user,
       RenamedCommands names,
       Optional<LinkOutlet> outlet,
       Supplier<List<String>> credentials,
-      BiConsumer<Connection, String> greeting) {
+      BiConsumer<Connection, String> greeting,
+      LoginSource loginSource) {
+    this.loginSource = loginSource;
     this.credentials = credentials;
     this.user = user;
     this.names = names;
@@ -67,7 +71,12 @@ public final class LinkAccess {
 
   public static LinkAccess ofApplication(JedisClientConfig user, RenamedCommands names) {
     return new LinkAccess(
-        user, names, Optional.empty(), () -> credentials(user), (connection, clientName) -> {});
+        user,
+        names,
+        Optional.empty(),
+        () -> credentials(user),
+        (connection, clientName) -> {},
+        LoginSource.MONITOR);
   }
 
   /**
@@ -82,7 +91,17 @@ public final class LinkAccess {
         names,
         Optional.of(outlet),
         () -> credentials(login.get()),
-        (connection, clientName) -> greet(connection, clientName, login, names));
+        (connection, clientName) -> greet(connection, clientName, login, names),
+        LoginSource.MONITOR);
+  }
+
+  /** Returns a copy whose messages attribute the credentials to this source. */
+  public LinkAccess withLoginSource(LoginSource source) {
+    return new LinkAccess(user, names, outlet, credentials, greeting, source);
+  }
+
+  LoginSource loginSource() {
+    return loginSource;
   }
 
   private static void greet(

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
@@ -28,7 +29,13 @@ class FirstElectionWaitTest {
       IntStream.of(7001, 7002, 7003).mapToObj(port -> new NodeAddress("127.0.0.1", port)).toList();
 
   private final Participant participant =
-      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0, Author.NONE);
+      new Participant(
+          new MasterSettings("group", 1),
+          true,
+          Departures.ALL,
+          () -> 0,
+          Author.NONE,
+          LoginSource.APPLICATION);
   private final Deque<ElectionInput> inputs = new ArrayDeque<>();
   private final Map<Long, NodeAddress> links = new HashMap<>();
   private final List<CoreAction.Note> notes = new ArrayList<>();

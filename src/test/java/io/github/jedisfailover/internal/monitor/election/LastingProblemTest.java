@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
@@ -29,7 +30,12 @@ class LastingProblemTest {
   void isLoggedAgainOnlyIfItsKindOrItsNodesChange(boolean mayLead) {
     participant =
         new Participant(
-            new MasterSettings("group", 1), mayLead, Departures.ALL, () -> 0, Author.NONE);
+            new MasterSettings("group", 1),
+            mayLead,
+            Departures.ALL,
+            () -> 0,
+            Author.NONE,
+            LoginSource.APPLICATION);
     configure(7001, 7002, 7003);
     for (String reason : List.of("Connect timed out", "No route to host", "Connection refused")) {
       failConnections(reason);

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -18,7 +19,13 @@ class LateSurveyTest {
   private static final String BLAME = "reaches no node";
 
   private final Participant participant =
-      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0, Author.NONE);
+      new Participant(
+          new MasterSettings("group", 1),
+          true,
+          Departures.ALL,
+          () -> 0,
+          Author.NONE,
+          LoginSource.APPLICATION);
 
   @BeforeEach
   void beginSurvey() {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,10 +10,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum AbsenceCause {
   CREDENTIALS(
-      "Correct the monitor's user and password. If they have changed, restart the client that leads with the current ones",
-      "WRONGPASS",
-      "NOAUTH",
-      "ERR AUTH"),
+      "Correct %s user and password. If they have changed, restart the client that leads with the current ones",
+      "WRONGPASS", "NOAUTH", "ERR AUTH"),
   PERMISSIONS("Grant the missing permission to the monitor's user", "NOPERM"),
   TLS(
       "Check the TLS settings and certificates of the clients and these nodes",
@@ -52,9 +51,9 @@ public enum AbsenceCause {
     return UNREACHABLE;
   }
 
-  public static String remedies(Collection<String> failures) {
+  public static String remedies(Collection<String> failures, LoginSource login) {
     return failures.stream()
-        .map(failure -> of(failure).remedy)
+        .map(failure -> of(failure).remedy.formatted(login.determiner()))
         .distinct()
         .collect(Collectors.joining(". "));
   }

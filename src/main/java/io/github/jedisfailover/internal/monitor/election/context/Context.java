@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
 import io.github.jedisfailover.internal.base.text.IpText;
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
@@ -43,6 +44,7 @@ public final class Context {
   private final Departures departures;
   private final LongSupplier random;
   private final Author author;
+  private final LoginSource login;
   private final String id;
   private final List<ElectionAction> actions = new ArrayList<>();
   private final Map<Long, NodeChannel> channels = new TreeMap<>();
@@ -64,11 +66,13 @@ public final class Context {
       Departures departures,
       LongSupplier random,
       Author author,
+      LoginSource login,
       Routes.Probe probe) {
     this.settings = settings;
     this.departures = departures;
     this.random = random;
     this.author = author;
+    this.login = login;
     this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
     routes = new Routes(this, settings.name(), probe);
   }
@@ -88,6 +92,10 @@ public final class Context {
 
   public Author author() {
     return author;
+  }
+
+  public LoginSource login() {
+    return login;
   }
 
   public Routes routes() {

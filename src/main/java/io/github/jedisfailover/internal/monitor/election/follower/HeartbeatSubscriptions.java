@@ -61,7 +61,7 @@ public final class HeartbeatSubscriptions {
   void addProblems(Map<NodeAddress, String> problems) {
     errors.forEach(
         (node, error) -> {
-          String problem = access.subscriptionProblem(error);
+          String problem = access.subscriptionProblem(error, context.login());
           if (!problem.isEmpty()) {
             problems.putIfAbsent(node, problem);
           }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.context.Routes;
@@ -39,7 +40,7 @@ public final class InfoAccess extends NodeAccess {
 
   private static void read(Survey survey, NodeAddress node, List<Object> replies) {
     String error = NodeChannel.error(replies);
-    survey.noteProblem(node, problem("INFO", error));
+    survey.noteProblem(node, problem("INFO", error, survey.login()));
     NodeReport.ofInfo(node, replies.get(0))
         .ifPresentOrElse(
             report -> {
@@ -82,8 +83,8 @@ public final class InfoAccess extends NodeAccess {
   }
 
   @Override
-  String subscriptionProblem(String error) {
-    return problem("PSUBSCRIBE", error);
+  String subscriptionProblem(String error, LoginSource login) {
+    return problem("PSUBSCRIBE", error, login);
   }
 
   @Override
@@ -92,9 +93,9 @@ public final class InfoAccess extends NodeAccess {
   }
 
   /** Describes an error that rules the node out, and the fix; empty for any other reply. */
-  private static String problem(String command, String error) {
+  private static String problem(String command, String error, LoginSource login) {
     if (ServerError.of(error) != ServerError.NOPERM) {
-      return PermissionCheck.problem(command, error);
+      return PermissionCheck.problem(command, error, login);
     }
     return "denies %s to this client's user (%s). Run ACL SETUSER <user> +info \"%s\" on every node. On Redis 6.2, grant +info +psubscribe &%s"
         .formatted(command, error, ElectionChannels.ACL_SELECTOR, ElectionChannels.HEARTBEAT);

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.election.context.Routes;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -39,7 +40,7 @@ public abstract sealed class NodeAccess implements Routes.Probe permits Register
   abstract Optional<String> settingsWarning(Heartbeat heartbeat, long now);
 
   /** Describes an error of a subscription that rules the node out, and the fix; else empty. */
-  abstract String subscriptionProblem(String error);
+  abstract String subscriptionProblem(String error, LoginSource login);
 
   /** Describes an error that prevents every lease and that no survey reports; else empty. */
   abstract String leaseDenial(String error);

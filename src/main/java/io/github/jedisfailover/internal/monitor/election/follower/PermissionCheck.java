@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.base.text.ServerError;
@@ -46,13 +47,13 @@ final class PermissionCheck {
   }
 
   /** Describes the first reply that rules the node out, and the fix; empty if there is none. */
-  static String problem(List<List<String>> commands, List<Object> replies) {
+  static String problem(List<List<String>> commands, List<Object> replies, LoginSource login) {
     if (showsSentinel(commands, replies)) {
       return SentinelAsNode.PROBLEM;
     }
     for (int i = 0; i < commands.size(); i++) {
       String problem =
-          problem(commands.get(i).get(0), NodeChannel.error(replies.subList(i, i + 1)));
+          problem(commands.get(i).get(0), NodeChannel.error(replies.subList(i, i + 1)), login);
       if (!problem.isEmpty()) {
         return problem;
       }
@@ -64,14 +65,12 @@ final class PermissionCheck {
     return "";
   }
 
-  static String problem(String command, String error) {
+  static String problem(String command, String error, LoginSource login) {
     return switch (ServerError.of(error)) {
       case NOPERM ->
           "denies %s to the monitor's user (%s). If this client need not lead, set 'mayLead' to false. Otherwise, if that is the application's user, which should not administer Redis, set 'monitorUser' and 'monitorPassword' to a separate user. For the monitor's user, %s"
               .formatted(command, error, advice(error));
-      case NOAUTH, WRONGPASS ->
-          "rejects the monitor's credentials (%s). Check 'monitorUser' and 'monitorPassword' or, if they are not set, 'user' and 'password'"
-              .formatted(error);
+      case NOAUTH, WRONGPASS -> login.rejection(error);
       case UNKNOWN_COMMAND ->
           "SLAVEOF".equals(command)
               ? "" // The core also tries REPLICAOF, and reports a node that knows neither.

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.context.Routes;
@@ -59,7 +60,8 @@ public final class RegisterAccess extends NodeAccess {
         reader,
         commands,
         replies -> {
-          survey.noteProblem(reader.channel.node(), PermissionCheck.problem(commands, replies));
+          survey.noteProblem(
+              reader.channel.node(), PermissionCheck.problem(commands, replies, survey.login()));
           next.accept(replies);
         });
   }
@@ -123,8 +125,8 @@ public final class RegisterAccess extends NodeAccess {
   }
 
   @Override
-  String subscriptionProblem(String error) {
-    return PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error);
+  String subscriptionProblem(String error, LoginSource login) {
+    return PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error, login);
   }
 
   /** A lease needs no other permissions than a survey. */

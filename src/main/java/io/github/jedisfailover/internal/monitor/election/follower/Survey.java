@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -137,6 +138,10 @@ public final class Survey {
         });
   }
 
+  LoginSource login() {
+    return context.login();
+  }
+
   boolean checksPermissions() {
     return checksPermissions;
   }
@@ -203,7 +208,7 @@ public final class Survey {
               ElectionInput.LinkLost loss = reader.loss;
               if (loss != null) {
                 failed(node, loss.reason());
-                noteProblem(node, PermissionCheck.problem("AUTH", loss.reason()));
+                noteProblem(node, PermissionCheck.problem("AUTH", loss.reason(), login()));
                 if (loss.sign() == CoreInput.LinkDown.Sign.CLOSED && retried.add(node)) {
                   ask(node); // A change of its role closes the connections of a node's clients.
                 }

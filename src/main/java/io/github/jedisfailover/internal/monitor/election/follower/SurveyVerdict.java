@@ -185,7 +185,7 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes, Stri
             .formatted(
                 survey.reports.isEmpty() ? "this client reaches no node" : why,
                 String.join(", ", missing.values()),
-                AbsenceCause.remedies(missing.values()),
+                AbsenceCause.remedies(missing.values(), context.login()),
                 canSettle ? ". Only if they will not return, " + Readiness.SETTLE : "");
     String subject = List.of(why, missing.keySet(), causes, canSettle).toString();
     return missing.isEmpty()

@@ -317,13 +317,15 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
           AbsenceCause.NO_SPARE_NODE
               + missing
               + ". "
-              + (absent.isEmpty() ? "Run at least three nodes" : AbsenceCause.remedies(absent)));
+              + (absent.isEmpty()
+                  ? "Run at least three nodes"
+                  : AbsenceCause.remedies(absent, context.login())));
     } else if (!absent.isEmpty()) {
       limits.add(
           "Not all nodes take part in node election"
               + missing
               + ". "
-              + AbsenceCause.remedies(absent));
+              + AbsenceCause.remedies(absent, context.login()));
     }
     for (LeaderLink link : links.values()) {
       if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -29,6 +30,7 @@ class RoutesTest {
               Departures.ALL,
               () -> 1,
               Author.NONE,
+              LoginSource.APPLICATION,
               (channel, result) -> probes.add(result))
           .routes();
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
@@ -35,6 +36,7 @@ class AnnouncerTest implements LeaderLinks.Listener {
             Departures.ALL,
             () -> 1,
             Author.NONE,
+            LoginSource.APPLICATION,
             (channel, result) -> {});
     PersistentState.Group group =
         new PersistentState.Group("g", MASTER.address(), 0, 0, List.of(), List.of());

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
@@ -114,7 +115,8 @@ final class SimClient extends Host {
             mayLead,
             Departures.ALL,
             clock.random.split()::nextLong,
-            new Author(toString(), () -> clock.now / 1_000));
+            new Author(toString(), () -> clock.now / 1_000),
+            LoginSource.APPLICATION);
   }
 
   void configure(List<NodeAddress> nodes) {
