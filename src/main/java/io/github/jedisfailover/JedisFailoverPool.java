@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.JedisPoolSettings;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisLoans;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisObjects;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.List;
@@ -284,7 +285,9 @@ public class JedisFailoverPool extends JedisPool {
    */
   @Override
   public Jedis borrowObject(Duration maxWait) {
-    return loans.borrow(maxWait);
+    Jedis jedis = loans.borrow(maxWait);
+    ((NodeConnection) jedis.getConnection()).socket().forJedisPool();
+    return jedis;
   }
 
   /**

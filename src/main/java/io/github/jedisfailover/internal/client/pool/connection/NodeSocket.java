@@ -35,6 +35,8 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private static final int KEEP_ALIVE_SECONDS = 30;
   private static final int WIDE_BYTES = 256 << 10;
   private static final Set<String> KEEP_ALIVE = Set.of("TCP_KEEPIDLE", "TCP_KEEPINTERVAL");
+  private static final String JEDIS_POOL_REMEDY =
+      ". Return this Jedis to its pool and borrow another, or use RedisFailoverClient.asPool()";
 
   private final JedisClientConfig config;
   private final LiveConnections live;
@@ -46,6 +48,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private EarlyTimeout early;
   private volatile int timeoutsKnown;
   private volatile boolean used;
+  private volatile boolean ofJedisPool;
   private volatile boolean ready;
   private volatile boolean cut;
   private volatile WatchedSocket socket;
@@ -72,7 +75,10 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     if (used || live.isRetired()) {
       throw new LeaseFailedException(
           LeaseFailedException.Reason.RETIRED,
-          "Connection to " + getHostAndPort() + " was closed and cannot be reopened",
+          "Connection to "
+              + getHostAndPort()
+              + " was closed and cannot be reopened"
+              + (ofJedisPool ? JEDIS_POOL_REMEDY : ""),
           null);
     }
     used = true;
@@ -95,6 +101,14 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     live.reached(made.getRemoteSocketAddress());
     outer = made;
     return made;
+  }
+
+  /**
+   * Notes that the socket belongs to a {@code Jedis} of a {@code JedisFailoverPool}. Only then does
+   * a refusal to reconnect name that pool's remedy.
+   */
+  public void forJedisPool() {
+    ofJedisPool = true;
   }
 
   /**

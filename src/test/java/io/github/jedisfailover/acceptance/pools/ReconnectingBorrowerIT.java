@@ -1,0 +1,60 @@
+package io.github.jedisfailover.acceptance.pools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.jedisfailover.JedisFailoverPool;
+import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/** A {@code Jedis} of a {@code JedisFailoverPool} never reconnects, and names the remedy. */
+class ReconnectingBorrowerIT {
+  private static final String REMEDY =
+      "cannot be reopened. Return this Jedis to its pool and borrow another, or use RedisFailoverClient.asPool()";
+
+  private final RedisServers servers = RedisServers.open();
+  private final RedisNode server = servers.start();
+
+  @AfterEach
+  void stopServer() {
+    servers.close();
+  }
+
+  @Test
+  void reconnectingFailsAndAnotherJedisWorks() {
+    try (JedisFailoverPool pool =
+        JedisFailoverPool.builder().nodes(server.address()).staticNodes().build()) {
+      try (Jedis jedis = pool.getResource()) {
+        server.command("CLIENT", "KILL", "ID", Long.toString(jedis.clientId()));
+        assertThatThrownBy(jedis::ping).isInstanceOf(JedisConnectionException.class);
+
+        jedis.disconnect();
+
+        assertThatThrownBy(jedis::connect)
+            .isInstanceOf(JedisConnectionException.class)
+            .hasMessageEndingWith(REMEDY);
+        assertThatThrownBy(jedis::ping).hasMessageEndingWith(REMEDY);
+      }
+      try (Jedis another = pool.getResource()) {
+        assertThat(another.ping()).isEqualTo("PONG");
+      }
+    }
+  }
+
+  @Test
+  void otherConnectionsDoNotNameThatRemedy() {
+    try (RedisFailover failover =
+            RedisFailover.builder().nodes(server.address()).staticNodes().build();
+        Connection connection = failover.connectionProvider().getConnection()) {
+      connection.disconnect();
+
+      assertThatThrownBy(connection::connect).hasMessageEndingWith("cannot be reopened");
+    }
+  }
+}
