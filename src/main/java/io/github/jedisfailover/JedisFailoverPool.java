@@ -11,7 +11,6 @@ import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.JedisPoolSettings;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisLoans;
 import io.github.jedisfailover.internal.client.execution.adapter.JedisObjects;
-import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.List;
@@ -285,9 +284,7 @@ public class JedisFailoverPool extends JedisPool {
    */
   @Override
   public Jedis borrowObject(Duration maxWait) {
-    Jedis jedis = loans.borrow(maxWait);
-    ((NodeConnection) jedis.getConnection()).socket().forJedisPool();
-    return jedis;
+    return loans.borrow(maxWait);
   }
 
   /**

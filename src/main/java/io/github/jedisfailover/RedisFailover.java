@@ -63,10 +63,10 @@ public class RedisFailover implements AutoCloseable {
   }
 
   /**
-   * Connections of the current master, for pipelines, transactions, subscriptions and iterations.
-   * Jedis' own pipelines and transactions keep theirs until they end: one that is cut fails with a
-   * {@code JedisConnectionException}, and what it had sent may have been applied. Those of {@link
-   * RedisFailoverClient} know more.
+   * Supplies the connections of Jedis' own pipelines, transactions, subscriptions and iterations.
+   * Pipelines and transactions hold no socket, run on the master, and are retried like those of
+   * {@link RedisFailoverClient}. A subscription ends with a {@code JedisConnectionException} in a
+   * failover.
    *
    * @return the provider; a {@code PooledConnectionProvider}
    */
@@ -130,9 +130,8 @@ public class RedisFailover implements AutoCloseable {
   }
 
   /**
-   * The same machinery as a client that does more than a {@code RedisClient} can: pipelines that
-   * survive a failover, supervised subscriptions, views, sessions. It and this object are closed
-   * together.
+   * The same machinery as a client that does more than a {@code RedisClient} can: pipelines on
+   * replicas, supervised subscriptions, views, sessions. It and this object are closed together.
    *
    * @return the client; each call makes another one, over the same pools
    */

@@ -62,9 +62,9 @@ public enum Preset {
    * Node election and multiplexing, which need only the nodes to be a complete configuration.
    * Monitors: {@link ElectionMode#NODES} with an {@code unreachableAfter} of 3 s. Client: {@link
    * SharedConnections#ALL}, a {@code sharedWriteLimit} of 200, and a pool of 32 connections per
-   * node. Up to 64 blocking commands and subscriptions per node do not count towards that size,
-   * unless the application sets it. A {@code JedisFailoverPool} cannot multiplex, and gets a pool
-   * of 200.
+   * node. Up to 64 blocking commands, subscriptions and bound objects per node do not count towards
+   * that size, unless the application sets it. A {@code JedisFailoverPool} cannot multiplex, and
+   * gets a pool of 200.
    *
    * <p>These values are defaults. An individual setting takes precedence whether it is set before
    * or after the preset, and a {@code poolConfig} keeps all its sizes. If another failover mode is

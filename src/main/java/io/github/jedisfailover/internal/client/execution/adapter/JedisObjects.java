@@ -232,6 +232,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
       super(connection);
       this.node = node;
       this.connection = connection;
+      connection.socket().forJedisPool();
     }
 
     NodeDialler dialler() {
