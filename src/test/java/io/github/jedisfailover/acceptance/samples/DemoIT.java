@@ -23,6 +23,7 @@ class DemoIT {
   void showsAFailoverAndFindsNothingWrong() throws Exception {
     assertThat(run("--quick"))
         .contains("first acknowledged write on the new master")
+        .contains("4 writers and 4 readers borrow a Jedis from asPool()")
         .containsSubsequence("preset: recommended", "ELECTED this client as the leader")
         .containsPattern("leader +has PROMOTED the replica +\\+promoted-slave")
         .containsPattern("leader +DEMOTES the old master")

@@ -55,6 +55,10 @@ final class Episode {
     awaitReplicasFit();
     try (LiveCounter counter = new LiveCounter(screen, load, group, scene.client().topology())) {
       screen.title("Load: 8 writers (INCR, RPUSH, SET) and 8 readers (GET), 200 ops/s each");
+      screen.say(
+          String.format(
+              "%1$d writers and %1$d readers borrow a Jedis from asPool(). The others call the client.",
+              Load.POOL_THREADS));
       load.start();
       counter.start();
       pause(options.quick() ? 4_000 : 5_000);

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.samples.demo;
 
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.samples.demo.WriterAccount.WriteKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +10,23 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.commands.JedisCommands;
+import redis.clients.jedis.util.Pool;
 
 /** The application: eight writers and eight readers, each at about 200 operations per second. */
 final class Load implements AutoCloseable {
   static final int THREADS = 8;
+
+  /** The number of writers, and of readers, that borrow a {@code Jedis} for each command. */
+  static final int POOL_THREADS = THREADS / 2;
+
   private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final UnifiedJedis redis;
+  private final Pool<Jedis> pool;
   private final BooleanSupplier switched;
   private final List<Thread> threads = new ArrayList<>();
   private final List<WriterAccount> accounts = new ArrayList<>();
@@ -34,8 +44,9 @@ final class Load implements AutoCloseable {
    * @param switched whether the client has left the master it started with; then the next
    *     acknowledged write is the first one on the new master
    */
-  Load(UnifiedJedis redis, BooleanSupplier switched) {
+  Load(RedisFailoverClient redis, BooleanSupplier switched) {
     this.redis = redis;
+    this.pool = redis.asPool();
     this.switched = switched;
     for (int i = 0; i < THREADS; i++) {
       accounts.add(new WriterAccount("w" + i));
@@ -51,8 +62,21 @@ final class Load implements AutoCloseable {
     for (int i = 0; i < THREADS; i++) {
       WriterAccount account = accounts.get(i);
       int first = i;
-      launch("demo-writer-" + i, () -> paced(turn -> write(account, turn)));
-      launch("demo-reader-" + i, () -> paced(turn -> read(accounts.get((int) (first + turn) % 8))));
+      boolean borrows = i < POOL_THREADS;
+      launch("demo-writer-" + i, () -> paced(turn -> write(borrows, account, turn)));
+      launch(
+          "demo-reader-" + i,
+          () -> paced(turn -> read(borrows, accounts.get((int) (first + turn) % 8))));
+    }
+  }
+
+  /** Runs a command on a borrowed {@code Jedis}, or directly on the client. */
+  private <T> T call(boolean borrows, Function<JedisCommands, T> command) {
+    if (!borrows) {
+      return command.apply(redis);
+    }
+    try (Jedis jedis = pool.getResource()) {
+      return command.apply(jedis);
     }
   }
 
@@ -79,11 +103,11 @@ final class Load implements AutoCloseable {
     }
   }
 
-  private void write(WriterAccount account, long turn) {
+  private void write(boolean borrows, WriterAccount account, long turn) {
     WriteKind kind = WriteKind.values()[(int) (turn % 3)];
     long start = System.nanoTime();
     try {
-      long count = perform(kind, account, turn);
+      long count = call(borrows, commands -> perform(commands, kind, account, turn));
       long done = System.nanoTime();
       if (switched.getAsBoolean()) {
         firstOnNewMaster.accumulate(done);
@@ -102,7 +126,8 @@ final class Load implements AutoCloseable {
     }
   }
 
-  private long perform(WriteKind kind, WriterAccount account, long turn) {
+  private static long perform(
+      JedisCommands redis, WriteKind kind, WriterAccount account, long turn) {
     switch (kind) {
       case INCR:
         return redis.incr(account.counter());
@@ -114,10 +139,10 @@ final class Load implements AutoCloseable {
     }
   }
 
-  private void read(WriterAccount account) {
+  private void read(boolean borrows, WriterAccount account) {
     long start = System.nanoTime();
     try {
-      if (redis.get(account.value()) == null) {
+      if (call(borrows, commands -> commands.get(account.value())) == null) {
         emptyReads.increment();
       }
       reads.increment();
