@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.jedisfailover.docs.PageCommands.Block;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,7 +49,8 @@ class ExamplesIT {
       Pattern.compile(
           "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|(election|preset)[:(]");
 
-  private static final Pattern VARIABLE = Pattern.compile("(?m)^\\w+ (\\w+) = ");
+  private static final String PASSWORD = "secret";
+  private static final String PASSWORD_OPTIONS = "--requirepass secret --masterauth secret";
   private static final Pattern WROTE = Pattern.compile("wrote (\\d+) ");
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String SENTINEL =
@@ -110,7 +114,7 @@ class ExamplesIT {
   @MethodSource("singleServers")
   void writesToOneServer(Block block) throws Exception {
     directory = files.scratch("example-" + example++);
-    serversOfThePage(1);
+    serversOfThePage(block, 1);
     application(block, mainClass(block), APPLICATION.get(0)).awaitPrinted(WROTE.pattern());
   }
 
@@ -119,7 +123,7 @@ class ExamplesIT {
   void survivesTheDeathOfItsMaster(Block block) throws Exception {
     directory = files.scratch("example-" + example++);
     boolean oneMachine = block.text().contains("localhost");
-    TinyProgram master = oneMachine ? serversOfThePage(3) : servers(block.text());
+    TinyProgram master = oneMachine ? serversOfThePage(block, 3) : servers(block.text());
     List<TinyHost> hosts =
         block.text().contains("10.0.1.") ? APPLICATION : List.of(APPLICATION.get(0));
     String main = mainClass(block);
@@ -128,8 +132,11 @@ class ExamplesIT {
       applications.add(application(block, main, host));
     }
     boolean seesNoVoters =
-        block.text().matches("(?s).*(JedisSentinelPool|election: nodes|preset: recommended).*")
-            && !block.text().matches("(?s).*(monitors|sentinels): .*");
+        block
+                .text()
+                .matches(
+                    "(?s).*(JedisSentinelPool|election: nodes|preset: recommended|RECOMMENDED).*")
+            && !block.text().matches("(?s).*(monitors|sentinels|voters)(: |\\().*");
     int voters = seesNoVoters ? 0 : 3;
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 
@@ -147,6 +154,23 @@ class ExamplesIT {
     }
   }
 
+  @Test
+  void aReplicaServesAboutHalfOfTheReads() throws Exception {
+    SearchPath.assumeInstalled("redis-cli");
+    Block block =
+        examples().stream().filter(b -> b.text().contains("redis.get(")).findFirst().orElseThrow();
+    directory = files.scratch("example-" + example++);
+    serversOfThePage(block, 3);
+    application(block, mainClass(block), APPLICATION.get(0)).awaitPrinted(WROTE.pattern());
+
+    DocumentedCommand statistics =
+        DocumentedCommand.of(ExamplesIT.class).stream()
+            .filter(command -> command.text().startsWith("redis-cli"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(APPLICATION.get(0).sh(statistics.text())).containsPattern(statistics.prints());
+  }
+
   private static long written(TinyProgram application) {
     Matcher wrote = WROTE.matcher(application.printed());
     long last = 0;
@@ -157,9 +181,15 @@ class ExamplesIT {
   }
 
   /** Starts the servers with the documented commands, and returns the first one, the master. */
-  private TinyProgram serversOfThePage(int count) throws IOException {
+  private TinyProgram serversOfThePage(Block block, int count) throws IOException {
+    String options = "";
+    if (block.text().contains(".password(")) {
+      assertThat(block.page()).content().contains(PASSWORD_OPTIONS);
+      options = " " + PASSWORD_OPTIONS;
+    }
     for (DocumentedCommand command : DocumentedCommand.of(ExamplesIT.class).subList(0, count)) {
-      TinyProgram server = run(APPLICATION.get(0), "server" + programs.size(), command.text());
+      TinyProgram server =
+          run(APPLICATION.get(0), "server" + programs.size(), command.text() + options);
       server.awaitPrinted(command.prints().pattern());
     }
     awaitReplicas();
@@ -191,15 +221,17 @@ class ExamplesIT {
     return programs.get(0);
   }
 
-  /** Compiles a Java example once for all hosts. */
+  /** Compiles a Java example once for all hosts. It writes through its pool, if it has one. */
   private String mainClass(Block block) throws IOException {
     String writing = Writing.class.getName();
     if (block.name().equals("yaml")) {
       return writing;
     }
-    Matcher variable = VARIABLE.matcher(block.text());
-    assertThat(variable.find()).isTrue();
-    return PageJava.program(block, writing + ".on(" + variable.group(1) + ");", classes());
+    String variables =
+        Stream.of("pool", "redis")
+            .filter(name -> block.text().contains(" " + name + " = "))
+            .collect(Collectors.joining(", "));
+    return PageJava.program(block, writing + ".on(" + variables + ");", classes());
   }
 
   private Path classes() throws IOException {
@@ -222,7 +254,8 @@ class ExamplesIT {
     Path home = Files.createDirectories(directory.resolve(name));
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     Collections.replaceAll(words, "redis-server", files.binary().path().toString());
-    TinyProgram program = host.start(home, home.toString(), Map.of(), words);
+    TinyProgram program =
+        host.start(home, home.toString(), Map.of("REDIS_PASSWORD", PASSWORD), words);
     programs.add(program);
     return program;
   }

@@ -38,13 +38,22 @@ public final class Writing {
 
   public static void on(Pool<Jedis> pool) throws InterruptedException {
     write(
-        i -> {
-          try (Jedis jedis = pool.getResource()) {
-            jedis.set(KEY, i);
-          }
-        },
+        borrowingFrom(pool),
         () ->
             pool instanceof JedisFailoverPool ours ? Optional.of(ours.health()) : Optional.empty());
+  }
+
+  /** Writes through a pool that the client's {@code asPool()} has returned. */
+  public static void on(Pool<Jedis> pool, RedisFailoverClient client) throws InterruptedException {
+    write(borrowingFrom(pool), () -> Optional.of(client.health()));
+  }
+
+  private static Write borrowingFrom(Pool<Jedis> pool) {
+    return value -> {
+      try (Jedis jedis = pool.getResource()) {
+        jedis.set(KEY, value);
+      }
+    };
   }
 
   private interface Write {
