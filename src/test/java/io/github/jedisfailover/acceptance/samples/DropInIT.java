@@ -38,6 +38,7 @@ class DropInIT {
   private static final String PACKAGE = "io.github.jedisfailover.samples.dropin";
   private static final Path PLAIN = sources("main");
   private static final Path FAILOVER = sources("failover");
+  private static final int MAX_TOTAL = 50;
 
   private static final List<Object> REPLIES =
       List.of(
@@ -134,7 +135,8 @@ class DropInIT {
             master.port(),
             texts(monitors.addresses()),
             texts(List.of(group.addresses())),
-            monitors.observer());
+            monitors.observer(),
+            MAX_TOTAL);
     try {
       return program.getMethod("run", Settings.class).invoke(null, settings);
     } catch (InvocationTargetException e) {

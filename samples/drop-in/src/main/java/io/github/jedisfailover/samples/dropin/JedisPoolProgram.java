@@ -16,7 +16,7 @@ public final class JedisPoolProgram {
   private JedisPoolProgram() {}
 
   public static List<Object> run(Settings settings) {
-    try (JedisPool pool = new JedisPool(settings.host(), settings.port())) {
+    try (JedisPool pool = new JedisPool(settings.poolConfig(), settings.host(), settings.port())) {
       try (Jedis jedis = pool.getResource()) {
         return twentyOperations(jedis);
       }
