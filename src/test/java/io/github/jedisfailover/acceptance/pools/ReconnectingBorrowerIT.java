@@ -51,7 +51,7 @@ class ReconnectingBorrowerIT {
   void otherConnectionsDoNotNameThatRemedy() {
     try (RedisFailover failover =
             RedisFailover.builder().nodes(server.address()).staticNodes().build();
-        Connection connection = failover.connectionProvider().getConnection()) {
+        Connection connection = failover.redisClient().getPool().getResource()) {
       connection.disconnect();
 
       assertThatThrownBy(connection::connect).hasMessageEndingWith("cannot be reopened");
