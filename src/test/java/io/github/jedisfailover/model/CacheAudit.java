@@ -43,10 +43,16 @@ final class CacheAudit {
     }
   }
 
+  private static Outcome outcome(Client client, Step step) {
+    try (Session session = client.session()) {
+      return Execution.run(client, session, step).outcome(0);
+    }
+  }
+
   private Optional<String> difference(Command read, Client client, Client plain) {
     Step step = new Step(0, Step.Form.SINGLE, List.of(read), 0, true);
-    Outcome expected = Execution.run(plain, plain.session(), step).outcome(0);
-    Outcome actual = Execution.run(client, client.session(), step).outcome(0);
+    Outcome expected = outcome(plain, step);
+    Outcome actual = outcome(client, step);
     return probe.hasServed(step) && !actual.equals(expected)
         ? Optional.of(
             "the cache still serves %s -> %s, but the master has %s"

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <ul>
  *   <li>By default a fixed set of seeds runs, which takes about four minutes. {@code
- *       -Dmodel.first=N} alone omits those below N. The gate runs only six of them. If none has
+ *       -Dmodel.first=N} alone omits those below N. The gate runs only eight of them. If none has
  *       retried a write, {@link FixedSeeds#LIKELY_RETRY} must do so.
  *   <li>{@code -Dseeds.start=N -Dseeds.seconds=S} runs new seeds of each range in turn, and at
  *       least one of each.
@@ -43,6 +43,9 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 6000000 on interrupt the callers in every phase, and most add an {@link
  *       InterruptTrial}. Multiples of four use platform threads. The others use virtual threads,
  *       and are skipped before Java 21.
+ *   <li>The seeds from 7000000 on use {@code asPool()} of the client or of a view, and draw their
+ *       kind of scenario from the earlier ranges. Some threads keep one object through all faults,
+ *       and the others borrow one for each step.
  *   <li>A third of the seeds in each range use a preset, with {@link Substitutes} in their programs
  *       and a multiplexed slow read. {@code -Dmodel.preset=true} leaves out the other new seeds.
  *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. Their preset is
@@ -55,7 +58,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("random")
 @Tag("virtual")
 class ClientModelIT {
-  private static final int RANGES = 7;
+  private static final int RANGES = 8;
+  private static final int FIRST_RANGE_WITH_VIRTUAL_THREADS = 6;
   private static final long RANGE_SIZE = 1_000_000;
 
   /** A single failover may find no write in flight, or outlast {@code callTimeout}. */
@@ -121,7 +125,8 @@ class ClientModelIT {
   /** Maps consecutive numbers to the ranges in turn. Multiples of four use platform threads. */
   private static long spread(long number) {
     long range = number % RANGES;
-    boolean platformOnly = range == RANGES - 1 && Caller.Kind.VIRTUAL.factory().isEmpty();
+    boolean platformOnly =
+        range >= FIRST_RANGE_WITH_VIRTUAL_THREADS && Caller.Kind.VIRTUAL.factory().isEmpty();
     return range * RANGE_SIZE + number / RANGES * (platformOnly ? 4 : 1) % RANGE_SIZE;
   }
 

@@ -112,8 +112,7 @@ final class Execution {
       if (step.form() == Step.Form.DISCARDED_TRANSACTION) {
         timed(transaction::discard);
       } else if (timed(transaction::exec) == null) {
-        throw new IllegalStateException(
-            "EXEC was aborted although no client writes the watched key");
+        throw new AbortedTransaction();
       }
     }
   }

@@ -27,6 +27,12 @@ final class FixedSeeds {
   private static final String WITH_RETRY_WRITES =
       "35,205,1000010,1000042,1000098,1000138,1000146,1001241";
 
+  /** These seeds use {@code asPool()} with the README's settings, in failovers and switchovers. */
+  private static final String AS_POOL_WITH_README = "7005157,7188674";
+
+  /** These add a comparison with plain Jedis, a view's durability, the cache, and trials. */
+  private static final String AS_POOL = "7000000,7000002,7000016,7000019";
+
   /**
    * One seed each with voters, the preset, node election, {@code retryWrites}, the README's
    * settings, and interrupts of platform threads.
@@ -36,7 +42,9 @@ final class FixedSeeds {
   private FixedSeeds() {}
 
   static String of(Seeds.Tier tier) {
-    return tier == Seeds.Tier.GATE ? GATE_ROUND : WITHOUT_RETRY_WRITES + "," + WITH_RETRY_WRITES;
+    return tier == Seeds.Tier.GATE
+        ? String.join(",", GATE_ROUND, AS_POOL_WITH_README)
+        : String.join(",", WITHOUT_RETRY_WRITES, WITH_RETRY_WRITES, AS_POOL_WITH_README, AS_POOL);
   }
 
   /** These seeds never draw the setting, so that they keep the scenarios that found faults. */

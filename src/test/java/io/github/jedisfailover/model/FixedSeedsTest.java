@@ -20,6 +20,18 @@ class FixedSeedsTest {
         .anyMatch(scenario -> followsReadme(scenario.setup()) && scenario.chancesToRetry() > 0);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void eachTierRunsMixedProgramsOnPoolObjectsWithTheSettingsOfTheReadme(Seeds.Tier tier) {
+    assertThat(Stream.of(FixedSeeds.of(tier).split(",")).map(Long::valueOf).map(Scenario::draw))
+        .filteredOn(scenario -> followsReadme(scenario.setup()))
+        .filteredOn(scenario -> scenario.setup().client() == Setup.ClientType.AS_POOL)
+        .flatMap(Scenario::phases)
+        .filteredOn(phase -> phase.load() == Phase.Load.MIXED && !phase.whileIdle())
+        .map(Phase::fault)
+        .contains(Fault.SWITCHOVER, Fault.KILL_MASTER, Fault.FREEZE_UNTIL_FAILOVER);
+  }
+
   @Test
   void theSeedForARetryFreezesTheMasterTwiceUnderSmallWrites() {
     Scenario scenario = Scenario.draw(FixedSeeds.LIKELY_RETRY);

@@ -41,7 +41,7 @@ record Guarantees(Setup setup, Phase phase) {
 
   /**
    * Whether the client may run the command twice. It never retries scripts, messages, transactions
-   * or the commands of a borrowed {@code Jedis}.
+   * or the commands of a {@code JedisFailoverPool}.
    */
   boolean mayRepeat(Observation observation) {
     Command command = observation.command();
@@ -89,7 +89,9 @@ record Guarantees(Setup setup, Phase phase) {
   boolean holdsConnection(Step step) {
     return switch (setup.client()) {
       case FAILOVER_CLIENT -> false;
-      case REDIS_CLIENT -> step.form() != Step.Form.SINGLE;
+      case REDIS_CLIENT ->
+          step.form() == Step.Form.WATCHED_TRANSACTION || step.form() == Step.Form.SUBSCRIPTION;
+      case AS_POOL, VIEW_AS_POOL -> step.form() == Step.Form.WATCHED_TRANSACTION;
       case JEDIS_POOL -> true;
     };
   }
@@ -100,11 +102,16 @@ record Guarantees(Setup setup, Phase phase) {
       case CALM -> false;
       case PLANNED ->
           holdsConnection(step)
-              || step.form().isBoundToOneMaster()
+              || isBoundToOneMaster(step)
               || publishesByScript(step)
               || publishesInScriptTransaction(step);
       case TRANSIENT, FAILOVERS -> true;
     };
+  }
+
+  /** The client's own {@code multi()} is not retried. Jedis' transactions are, without WATCH. */
+  private boolean isBoundToOneMaster(Step step) {
+    return setup.client() == Setup.ClientType.FAILOVER_CLIENT && step.form().isBoundToOneMaster();
   }
 
   /** A demoted master runs such a script behind refused writes, and it must not run twice. */
@@ -120,7 +127,7 @@ record Guarantees(Setup setup, Phase phase) {
         verbs.stream()
             .filter(v -> v.effect() != Verb.Effect.READ && v.effect() != Verb.Effect.PUBLISH)
             .toList();
-    return step.form() == Step.Form.TRANSACTION_FUNCTION
+    return (step.form() == Step.Form.TRANSACTION || step.form() == Step.Form.TRANSACTION_FUNCTION)
         && verbs.stream().anyMatch(verb -> verb.effect() == Verb.Effect.PUBLISH)
         && !writes.isEmpty()
         && writes.stream().allMatch(verb -> verb.name().startsWith("EVAL"));
@@ -128,6 +135,10 @@ record Guarantees(Setup setup, Phase phase) {
 
   /** Whether the manual names this exception, which is not an error reply, for such a step. */
   boolean documents(Step step, RuntimeException failure) {
+    if (failure instanceof AbortedTransaction) {
+      // A connection without a socket reports a lost WATCH as a changed key.
+      return setup.client() != Setup.ClientType.JEDIS_POOL && holdsConnection(step);
+    }
     if (failure instanceof OutcomeUnknownException || Outcome.saysNotApplied(failure)) {
       boolean isPlain = failure.getClass() == JedisException.class;
       return !isPlain || phase.interrupts() || failure.getCause() instanceof NoSuchElementException;

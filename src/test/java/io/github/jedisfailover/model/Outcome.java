@@ -57,6 +57,7 @@ record Outcome(Kind kind, String text) {
     return failure instanceof NotAppliedException
         || failure instanceof MasterUnavailableException
         || failure instanceof ReplicaUnavailableException
+        || failure instanceof AbortedTransaction
         || failure.getClass() == JedisException.class;
   }
 

@@ -46,7 +46,7 @@ final class Reference {
     HostAndPort server = new HostAndPort(address.host(), address.port());
     JedisClientConfig config =
         DefaultJedisClientConfig.builder().protocol(setup.protocol()).timeoutMillis(30_000).build();
-    if (setup.client() == Setup.ClientType.JEDIS_POOL) {
+    if (setup.client() == Setup.ClientType.JEDIS_POOL || setup.client().isAsPool()) {
       return new Client(
           () -> new BorrowingSession(() -> new Jedis(server, config)),
           () -> "",

@@ -18,19 +18,21 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
   private static final long FIRST_SLOW_SERVER_SEED = 5_000_000;
 
   private static final long FIRST_INTERRUPT_SEED = 6_000_000;
+  static final long FIRST_AS_POOL_SEED = 7_000_000;
 
   static Scenario draw(long seed) {
-    if (seed >= FIRST_INTERRUPT_SEED) {
+    long range = rangeOf(seed);
+    if (range >= FIRST_INTERRUPT_SEED) {
       return drawWithInterrupts(seed);
     }
-    if (seed >= FIRST_SLOW_SERVER_SEED) {
+    if (range >= FIRST_SLOW_SERVER_SEED) {
       return drawWithSlowServers(seed);
     }
-    if (seed >= FIRST_TRIAL_SEED) {
+    if (range >= FIRST_TRIAL_SEED) {
       return drawWithTrials(seed);
     }
-    boolean hasCache = seed >= FIRST_CACHE_SEED;
-    boolean nodeElection = (hasCache ? seed - FIRST_CACHE_SEED : seed) >= FIRST_ELECTION_SEED;
+    boolean hasCache = range >= FIRST_CACHE_SEED;
+    boolean nodeElection = (hasCache ? range - FIRST_CACHE_SEED : range) >= FIRST_ELECTION_SEED;
     Setup plain = Setup.draw(seed, nodeElection);
     Setup setup = hasCache ? plain.withCache(new Draw(seed, 5)) : plain;
     int count =
@@ -46,6 +48,25 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
             .mapToObj(n -> Phase.draw(n, setup, new Draw(seed, 1, n)))
             .toList(),
         List.of());
+  }
+
+  /**
+   * Returns a number in the range that decides the kind of a seed's scenario. The seeds for {@code
+   * asPool()} draw one of the earlier ranges.
+   */
+  private static long rangeOf(long seed) {
+    if (seed < FIRST_AS_POOL_SEED) {
+      return seed;
+    }
+    Draw draw = new Draw(seed, 19);
+    return draw.percent(50)
+        ? draw.oneOf(0L, FIRST_ELECTION_SEED, FIRST_ELECTION_SEED)
+        : draw.oneOf(
+            FIRST_CACHE_SEED,
+            FIRST_CACHE_SEED + FIRST_ELECTION_SEED,
+            FIRST_TRIAL_SEED,
+            FIRST_SLOW_SERVER_SEED,
+            FIRST_INTERRUPT_SEED);
   }
 
   private static Scenario drawWithTrials(long seed) {
@@ -93,7 +114,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
   }
 
   private static Caller.Kind threadsOf(long seed) {
-    return seed >= FIRST_INTERRUPT_SEED && seed % 4 != 0
+    return rangeOf(seed) >= FIRST_INTERRUPT_SEED && seed % 4 != 0
         ? Caller.Kind.VIRTUAL
         : Caller.Kind.PLATFORM;
   }
@@ -105,7 +126,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
   /** Decides for each step of a thread whether it begins with the interrupt flag set. */
   BooleanSupplier interruptsBeforeSteps(Phase phase, int thread) {
     Draw draw = new Draw(seed, 14, phase.number(), thread);
-    int percent = seed >= FIRST_INTERRUPT_SEED ? draw.oneOf(0, 5, 30) : 0;
+    int percent = rangeOf(seed) >= FIRST_INTERRUPT_SEED ? draw.oneOf(0, 5, 30) : 0;
     return () -> draw.percent(percent);
   }
 

@@ -79,7 +79,14 @@ record Setup(
   enum ClientType {
     FAILOVER_CLIENT,
     JEDIS_POOL,
-    REDIS_CLIENT
+    REDIS_CLIENT,
+    AS_POOL,
+    /** The pool of a view, which has the setup's durability while its client has none. */
+    VIEW_AS_POOL;
+
+    boolean isAsPool() {
+      return this == AS_POOL || this == VIEW_AS_POOL;
+    }
   }
 
   /** How the client finds the master. */
@@ -100,8 +107,7 @@ record Setup(
             Conditions.TRANSIENT,
             Conditions.TRANSIENT,
             Conditions.FAILOVERS);
-    ClientType client =
-        draw.percent(25) ? ClientType.FAILOVER_CLIENT : draw.oneOf(ClientType.values());
+    ClientType client = drawClient(seed, draw);
     Durability durability =
         draw.percent(30) ? Durability.REPLICATED : draw.oneOf(Durability.values());
     SharedConnections shared = drawShared(draw);
@@ -142,6 +148,15 @@ record Setup(
         2 * threads + 2,
         hasFaults(conditions) ? shortTimeout : Duration.ofSeconds(10),
         Optional.empty());
+  }
+
+  private static ClientType drawClient(long seed, Draw draw) {
+    if (seed >= Scenario.FIRST_AS_POOL_SEED) {
+      return draw.oneOf(ClientType.AS_POOL, ClientType.AS_POOL, ClientType.VIEW_AS_POOL);
+    }
+    return draw.percent(25)
+        ? ClientType.FAILOVER_CLIENT
+        : draw.oneOf(ClientType.FAILOVER_CLIENT, ClientType.JEDIS_POOL, ClientType.REDIS_CLIENT);
   }
 
   /** {@link SharedConnections#ALL} comes with the preset. */
@@ -192,7 +207,8 @@ record Setup(
   }
 
   /**
-   * Adds a cache. A pool refuses it and {@code ReadFrom.MASTER} bypasses it, so both are replaced.
+   * Adds a cache. {@code JedisFailoverPool} refuses it and {@code ReadFrom.MASTER} bypasses it, so
+   * both are replaced.
    */
   Setup withCache(Draw draw) {
     return new Setup(

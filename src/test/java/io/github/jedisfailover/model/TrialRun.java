@@ -73,7 +73,9 @@ final class TrialRun implements AutoCloseable {
               .build();
       clients.add(client);
       for (int i = 0; i < style.threads(); i++) {
-        readers.add(new VersionReader(style, client, "version:" + readers.size()));
+        readers.add(
+            new VersionReader(
+                style, client, "version:" + readers.size(), setup.client().isAsPool()));
       }
     }
     RedisNode master = deployment.group().master();

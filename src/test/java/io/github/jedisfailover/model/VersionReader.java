@@ -3,6 +3,7 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.RoutedJedis;
 import io.github.jedisfailover.SessionToken;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.commands.JedisCommands;
 
 /** Writes rising versions to its own keys and reads them in one style. Not thread-safe. */
 final class VersionReader {
@@ -19,15 +21,17 @@ final class VersionReader {
   private final ReadStyle style;
   private final RedisFailoverClient client;
   private final String key;
-  private UnifiedJedis jedis;
+  private final boolean usesPool;
+  private Session calls;
   private long version;
   private long writtenAt;
 
-  VersionReader(ReadStyle style, RedisFailover failover, String key) {
+  VersionReader(ReadStyle style, RedisFailover failover, String key, boolean usesPool) {
+    this.usesPool = usesPool;
     this.style = style;
     this.key = key;
     client = failover.failoverClient();
-    jedis =
+    UnifiedJedis jedis =
         style.demand() == ReadStyle.Demand.SESSION
             ? withPolicy(client.session())
             : switch (style.entry()) {
@@ -35,6 +39,14 @@ final class VersionReader {
               case VIEW -> client.reading(style.policy());
               case REDIS_CLIENT -> failover.redisClient();
             };
+    calls = sessionOn(jedis);
+  }
+
+  /** An object of {@code asPool()} holds no connection, so the reader keeps it. */
+  private Session sessionOn(UnifiedJedis jedis) {
+    return usesPool && jedis instanceof RoutedJedis routed
+        ? BorrowingSession.keeping(routed.asPool().getResource())
+        : new UnifiedSession(jedis);
   }
 
   private FailoverSession withPolicy(FailoverSession session) {
@@ -53,8 +65,8 @@ final class VersionReader {
   void write() {
     String next = Long.toString(++version);
     switch (style.query()) {
-      case GET, MGET -> jedis.set(key, next);
-      case HGET, HVALS -> jedis.hset(key, FIELD, next);
+      case GET, MGET -> calls.commands().set(key, next);
+      case HGET, HVALS -> calls.commands().hset(key, FIELD, next);
     }
     writtenAt = System.nanoTime();
   }
@@ -72,7 +84,7 @@ final class VersionReader {
   /** Continues the session of another process, if this reader uses sessions. */
   void receive(SessionToken token) {
     if (style.demand() == ReadStyle.Demand.SESSION) {
-      jedis = withPolicy(client.session(token));
+      calls = sessionOn(withPolicy(client.session(token)));
     }
   }
 
@@ -101,6 +113,7 @@ final class VersionReader {
   }
 
   private Object single() {
+    JedisCommands jedis = calls.commands();
     return unwrap(
         switch (style.query()) {
           case GET -> jedis.get(key);
@@ -111,7 +124,7 @@ final class VersionReader {
   }
 
   private List<String> pipeline() {
-    try (AbstractPipeline pipeline = jedis.pipelined()) {
+    try (AbstractPipeline pipeline = calls.pipeline()) {
       List<Response<?>> responses = new ArrayList<>();
       for (int i = 0; i < style.pipelined(); i++) {
         responses.add(

@@ -30,7 +30,7 @@ final class Worker {
     interruptsBeforeStep = scenario.interruptsBeforeSteps(phase, number);
     this.model = model;
     checker = new StepChecker(model);
-    caller = new Caller(scenario.threads(), "thread-" + number, self -> run());
+    caller = new Caller(scenario.threads(), "thread-" + number, self -> run(number));
     thread = caller.thread();
     thread.setUncaughtExceptionHandler(
         (t, e) ->
@@ -45,8 +45,8 @@ final class Worker {
                         + Arrays.toString(e.getStackTrace())));
   }
 
-  private void run() {
-    try (Session session = client.session()) {
+  private void run(int number) {
+    try (Session session = client.sessionOf(number)) {
       while (!stopping) {
         Step step = program.next();
         StepChecker.Result result = run(session, step);
