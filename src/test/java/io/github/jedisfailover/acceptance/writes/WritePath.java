@@ -15,6 +15,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.util.Pool;
 
 /** The ways in which a write reaches its socket. Each appends one element to a list. */
 public enum WritePath {
@@ -28,8 +29,17 @@ public enum WritePath {
   DEFERRED_MULTI,
   /** A {@code Jedis} that is borrowed from a {@link JedisFailoverPool}. */
   BORROWED_JEDIS,
-  /** Jedis' own pipeline, on a connection that a {@link RedisClient} borrows. */
+  /** Jedis' own pipeline, of a {@link RedisClient}. */
   JEDIS_PIPELINE,
+  JEDIS_TRANSACTION,
+  /** A {@code Jedis} of {@code asPool()} that is borrowed for one call, as in the next two. */
+  AS_POOL_COMMAND,
+  AS_POOL_PIPELINE,
+  AS_POOL_MULTI,
+  /** A {@code Jedis} of {@code asPool()} that has also sent the earlier writes. */
+  AS_POOL_KEPT,
+  /** A {@code Jedis} of {@code asPool()} whose name binds it to a connection. */
+  AS_POOL_BOUND,
   /** The pipeline of Spring Boot 3.5 and 4.0. The next three differ in the client below it. */
   BOOT_CLIENT,
   BOOT_VIEW,
@@ -43,18 +53,26 @@ public enum WritePath {
   private static final String ELEMENT = "x".repeat(200);
 
   boolean isTransaction() {
-    return this == MULTI || this == TRANSACT || this == DEFERRED_MULTI;
+    return this == MULTI
+        || this == TRANSACT
+        || this == DEFERRED_MULTI
+        || this == JEDIS_TRANSACTION
+        || this == AS_POOL_MULTI;
   }
 
   /** Opens a client, and returns a function that appends to a key and returns the reply. */
   ToLongFunction<String> open(WriteStage stage, Durability durability, SharedCounts counts) {
     if (this == BORROWED_JEDIS) {
       JedisFailoverPool pool = stage.pool(durability);
-      return key -> borrowed(pool, key);
+      return key -> borrowed(pool, jedis -> jedis.rpush(key, ELEMENT));
     }
     SharedConnections sharing = this == MULTIPLEXED ? SharedConnections.ON : SharedConnections.OFF;
     RedisFailoverClient client =
         stage.client(durability, builder -> builder.sharedConnections(sharing).metrics(counts));
+    if (this == AS_POOL_KEPT) {
+      Jedis kept = client.asPool().getResource();
+      return key -> kept.rpush(key, ELEMENT);
+    }
     return key -> append(client, key);
   }
 
@@ -66,18 +84,29 @@ public enum WritePath {
       case TRANSACT -> client.transact(transaction -> transaction.rpush(key, ELEMENT));
       case DEFERRED_MULTI -> committed(SpringCalls.MULTI.marked(client::multi), key);
       case JEDIS_PIPELINE -> pipelined(client.as(RedisClient.class).pipelined(), key);
+      case JEDIS_TRANSACTION -> committed(client.as(RedisClient.class).multi(), key);
+      case AS_POOL_COMMAND -> borrowed(client.asPool(), jedis -> jedis.rpush(key, ELEMENT));
+      case AS_POOL_PIPELINE ->
+          borrowed(client.asPool(), jedis -> pipelined(jedis.pipelined(), key));
+      case AS_POOL_MULTI -> borrowed(client.asPool(), jedis -> committed(jedis.multi(), key));
+      case AS_POOL_BOUND -> borrowed(client.asPool(), jedis -> named(jedis).rpush(key, ELEMENT));
       case BOOT_CLIENT -> pipelinedByBoot(client, key);
       case BOOT_VIEW -> pipelinedByBoot(client.reading(ReadFrom.MASTER), key);
       case BOOT_SESSION -> pipelinedByBoot(client.session(), key);
       case BOOT_REDIS_CLIENT -> pipelinedByBoot(client.as(RedisClient.class), key);
-      case BORROWED_JEDIS -> throw new IllegalStateException("This path uses a pool");
+      case BORROWED_JEDIS, AS_POOL_KEPT -> throw new IllegalStateException(this + " needs open()");
     };
   }
 
-  private static long borrowed(JedisFailoverPool pool, String key) {
+  private static long borrowed(Pool<Jedis> pool, ToLongFunction<Jedis> call) {
     try (Jedis jedis = pool.getResource()) {
-      return jedis.rpush(key, ELEMENT);
+      return call.applyAsLong(jedis);
     }
+  }
+
+  private static Jedis named(Jedis jedis) {
+    jedis.clientSetname("bound");
+    return jedis;
   }
 
   private static long pipelined(AbstractPipeline pipeline, String key) {
