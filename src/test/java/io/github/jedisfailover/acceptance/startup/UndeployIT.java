@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.startup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /** A closed client does not keep the class loader of an undeployed application alive. */
@@ -35,15 +38,26 @@ class UndeployIT {
         "election=nodes cache.enabled=true sharedConnections=on jmx=true"
       })
   void theLibraryIsUnloadedWithTheApplication(String settings) throws Throwable {
-    assertUnloaded("io.github.jedisfailover.", settings);
+    assertUnloaded(Application.class, "io.github.jedisfailover.", settings);
   }
 
   @Test
   void aLibraryOfTheContainerDoesNotKeepTheApplicationsCommands() throws Throwable {
-    assertUnloaded(UndeployIT.class.getName(), "staticNodes=true");
+    assertUnloaded(Application.class, UndeployIT.class.getName(), "staticNodes=true");
   }
 
-  private static void assertUnloaded(String ownClasses, String settings) throws Throwable {
+  @Test
+  void unclosedPoolObjectsAddNoThreadAndDoNotKeepTheLibrary() throws Throwable {
+    assertUnloaded(LeakingApplication.class, "io.github.jedisfailover.", "staticNodes=true");
+  }
+
+  @Test
+  void aLibraryOfTheContainerDoesNotKeepTheApplicationOfUnclosedPoolObjects() throws Throwable {
+    assertUnloaded(LeakingApplication.class, UndeployIT.class.getName(), "staticNodes=true");
+  }
+
+  private static void assertUnloaded(Class<?> application, String ownClasses, String settings)
+      throws Throwable {
     ExecutorService container = Executors.newSingleThreadExecutor();
     try (RedisServers servers = RedisServers.open()) {
       String nodes =
@@ -51,7 +65,9 @@ class UndeployIT {
               .map(Object::toString)
               .collect(Collectors.joining(","));
       Reference<ClassLoader> loader =
-          container.submit(() -> deploy(ownClasses, settings + " nodes=" + nodes)).get();
+          container
+              .submit(() -> deploy(application, ownClasses, settings + " nodes=" + nodes))
+              .get();
       replaceCachedRecordType();
       if (Runtime.version().feature() > 17) {
         clearSoftReferences();
@@ -67,8 +83,8 @@ class UndeployIT {
     }
   }
 
-  private static Reference<ClassLoader> deploy(String ownClasses, String settings)
-      throws Exception {
+  private static Reference<ClassLoader> deploy(
+      Class<?> application, String ownClasses, String settings) throws Exception {
     List<URL> path = new ArrayList<>();
     for (Class<?> type : List.of(UndeployIT.class, RedisFailoverClient.class)) {
       path.add(type.getProtectionDomain().getCodeSource().getLocation());
@@ -77,10 +93,7 @@ class UndeployIT {
     try (URLClassLoader loader =
         new URLClassLoader(path.toArray(URL[]::new), new ContainerLoader(ownClasses))) {
       Thread.currentThread().setContextClassLoader(loader);
-      loader
-          .loadClass(Application.class.getName())
-          .getMethod("run", String.class)
-          .invoke(null, settings);
+      loader.loadClass(application.getName()).getMethod("run", String.class).invoke(null, settings);
       return new WeakReference<>(loader);
     } finally {
       Thread.currentThread().setContextClassLoader(usual);
@@ -136,12 +149,16 @@ class UndeployIT {
   public static final class Application {
     private Application() {}
 
-    public static void run(String settings) {
+    static RedisFailoverClient open(String settings) {
       var values =
           Arrays.stream(settings.split(" "))
               .map(s -> s.split("="))
               .collect(Collectors.toMap(s -> s[0], s -> s[1]));
-      try (RedisFailoverClient redis = RedisFailoverClient.builder().settings(values).build();
+      return RedisFailoverClient.builder().settings(values).build();
+    }
+
+    public static void run(String settings) {
+      try (RedisFailoverClient redis = open(settings);
           FailoverPipeline pipeline = redis.pipelined()) {
         redis.set("k", "v");
         redis.get("k");
@@ -150,6 +167,32 @@ class UndeployIT {
         pipeline.get("k");
         redis.health();
       }
+    }
+  }
+
+  /** Binds two objects of {@code asPool()} to connections, and closes only their client. */
+  public static final class LeakingApplication {
+    private LeakingApplication() {}
+
+    public static void run(String settings) {
+      try (RedisFailoverClient redis = Application.open(settings)) {
+        redis.set("k", "v");
+        redis.get("k");
+        Set<Thread> earlier = Thread.getAllStackTraces().keySet();
+
+        Jedis reachable = bind(redis);
+        bind(redis);
+
+        assertThat(Thread.getAllStackTraces().keySet()).isSubsetOf(earlier);
+        assertThat(reachable.sendCommand(OwnCommand.STRLEN, "k")).isEqualTo(5L);
+      }
+    }
+
+    private static Jedis bind(RedisFailoverClient redis) {
+      Jedis jedis = redis.asPool().getResource();
+      jedis.select(3);
+      jedis.set("k", "other");
+      return jedis;
     }
   }
 }
