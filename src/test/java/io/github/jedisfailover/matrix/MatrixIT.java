@@ -87,6 +87,7 @@ class MatrixIT {
               "acceptance.calls.OwnRepliesIT",
               "acceptance.calls.PipelineIT",
               "matrix.EachClientTypeIT",
+              "matrix.PoolConnectionsIT",
               "acceptance.calls.TransactionIT",
               "acceptance.calls.SubscriptionIT",
               "internal.monitor.link.RoleChangeIT",
@@ -152,6 +153,8 @@ class MatrixIT {
   private static final List<String> CLIENT_TYPES =
       List.of(
           HA + "matrix.EachClientTypeIT",
+          HA + "matrix.PoolConnectionsIT",
+          HA + "matrix.PoolObserverIT",
           HA + "matrix.SharingIT",
           HA + "acceptance.calls.OwnRepliesIT");
 
