@@ -94,11 +94,35 @@ class AgentSpansIT {
       softly
           .assertThat(traces.get("pooled"))
           .extracting(Span::name)
-          .containsExactlyInAnyOrder("INCR", "DECR", "MULTI", "INCRBY", "EXEC");
+          .containsExactlyInAnyOrder("INCR", "DECR", "DECRBY", "MULTI", "INCRBY", "EXEC");
+      checkJedisTypes(softly, traces, master, oldest);
       softly.assertThat(traces.get("last")).extracting(Span::name).containsExactly("INCR");
       softly.assertThat(master.calls("pexpireat")).as("markers").isGreaterThan(CALLS);
       softly.assertThat(spans).noneMatch(s -> s.name().matches("SET|PEXPIRE.*|DEL"));
       softly.assertAll();
+    }
+  }
+
+  /**
+   * With plain Jedis, the agent makes one span of a {@code Pipeline} and one of a {@code
+   * Transaction}. It names a transaction of one command after that command.
+   */
+  private static void checkJedisTypes(
+      SoftAssertions softly, Map<String, List<Span>> traces, RedisNode master, boolean oldest) {
+    List<String> types =
+        oldest
+            ? List.of("asPool", "bound", "Boot")
+            : List.of("asPool", "bound", "Boot", "RedisClient");
+    for (String prefix : List.of("", MultiplexedProgram.MARKED, MultiplexedProgram.POOLED)) {
+      for (String type : types) {
+        softly
+            .assertThat(traces.get(prefix + type))
+            .as(prefix + type)
+            .allMatch(s -> s.server().equals(master.address().toString()))
+            .extracting(Span::name)
+            .containsExactlyInAnyOrder(
+                "INCR", type.equals("bound") ? "WATCH" : "PIPELINE", "INCRBY");
+      }
     }
   }
 

@@ -3,24 +3,30 @@ package io.github.jedisfailover.integration.opentelemetry;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
+import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.function.Supplier;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.commands.JedisCommands;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Makes each kind of multiplexed call in a trace of its own, without and with {@code retryWrites},
- * and pooled writes with it. It then stays idle until its input ends, and writes once more. The
- * arguments are the nodes and whether to use Spring.
+ * and pooled writes with it. Each client also writes through Jedis' own types. It then stays idle
+ * until its input ends, and writes once more. The arguments are the nodes and whether to use
+ * Spring.
  */
 public final class MultiplexedProgram {
   static final int CALLS = 20;
@@ -29,6 +35,9 @@ public final class MultiplexedProgram {
 
   /** The prefix of the traces with {@code retryWrites}. */
   static final String MARKED = "marked ";
+
+  /** The prefix of the traces with {@code retryWrites} and without multiplexing. */
+  static final String POOLED = "pooled ";
 
   /** Without a protocol, the start negotiates one on a connection that agents see. */
   private static final String SETTINGS = "?election=nodes&copies=1&readFrom=master&protocol=resp2";
@@ -46,6 +55,9 @@ public final class MultiplexedProgram {
       callEachKind(plain, "", spring);
       callEachKind(marking, MARKED, spring);
       trace("pooled", 1, () -> writeInEachForm(pooled));
+      useJedisTypes(plain, "", spring);
+      useJedisTypes(marking, MARKED, spring);
+      useJedisTypes(pooled, POOLED, spring);
       System.out.println(IDLE);
       System.in.transferTo(OutputStream.nullOutputStream());
       // This leaves a marker key for close() to delete.
@@ -75,11 +87,44 @@ public final class MultiplexedProgram {
   }
 
   private static void writeInEachForm(RedisFailoverClient redis) {
-    redis.incr("count");
-    try (AbstractPipeline pipeline = redis.pipelined()) {
-      pipeline.decr("count");
+    writeInEachForm(redis, redis::pipelined, redis::multi);
+  }
+
+  /** Jedis has {@code RedisClient} only in the versions that this Spring Data links with. */
+  private static void useJedisTypes(RedisFailoverClient redis, String prefix, boolean spring) {
+    try (Jedis jedis = redis.asPool().getResource()) {
+      trace(prefix + "asPool", 1, () -> writeInEachForm(jedis, jedis::pipelined, jedis::multi));
+      trace(prefix + "bound", 1, () -> writeWatching(jedis));
     }
-    try (AbstractTransaction transaction = redis.multi()) {
+    try (Jedis jedis = new JedisOverClient(redis)) {
+      trace(prefix + "Boot", 1, () -> writeInEachForm(jedis, jedis::pipelined, jedis::multi));
+    }
+    if (spring) {
+      UnifiedJedis jedis = redis.as(RedisClient.class);
+      trace(
+          prefix + "RedisClient", 1, () -> writeInEachForm(jedis, jedis::pipelined, jedis::multi));
+    }
+  }
+
+  private static void writeWatching(Jedis jedis) {
+    jedis.watch("watched");
+    jedis.incr("count");
+    try (AbstractTransaction transaction = jedis.multi()) {
+      transaction.incrBy("count", 2);
+      transaction.exec();
+    }
+  }
+
+  private static void writeInEachForm(
+      JedisCommands commands,
+      Supplier<AbstractPipeline> pipelines,
+      Supplier<AbstractTransaction> transactions) {
+    commands.incr("count");
+    try (AbstractPipeline pipeline = pipelines.get()) {
+      pipeline.decr("count");
+      pipeline.decrBy("count", 2);
+    }
+    try (AbstractTransaction transaction = transactions.get()) {
       transaction.incrBy("count", 2);
       transaction.exec();
     }

@@ -34,6 +34,9 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.support.atomic.RedisAtomicLong;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Transaction;
 
 /** Spring Boot records an observation for each call. */
 class CallObservationsIT {
@@ -183,6 +186,31 @@ class CallObservationsIT {
               assertThat(observed)
                   .extracting(Observation.Context::getContextualName)
                   .containsExactly("watch", "get", "multi set");
+            });
+  }
+
+  @Test
+  void theCallsOfAPoolObjectAreObserved() {
+    application()
+        .withPropertyValues(STANDARD)
+        .run(
+            context -> {
+              RedisFailoverClient redis = context.getBean(RedisFailoverClient.class);
+              try (Jedis jedis = redis.asPool().getResource()) {
+                jedis.incr("count");
+                try (Pipeline pipeline = jedis.pipelined()) {
+                  pipeline.incr("count");
+                  pipeline.incr("count");
+                }
+                try (Transaction transaction = jedis.multi()) {
+                  transaction.incr("count");
+                  transaction.incr("count");
+                  transaction.exec();
+                }
+              }
+              assertThat(observed)
+                  .extracting(Observation.Context::getContextualName)
+                  .containsExactly("incr", "pipeline incr", "multi incr");
             });
   }
 
