@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -116,12 +115,6 @@ record DemotionTrial(
                 found -> findings.add(found.kind(), reader.style().toString(), found.detail()));
       } catch (MasterUnavailableException | ReplicaUnavailableException e) {
         // A read may fail until the client knows the new master.
-      } catch (JedisConnectionException e) {
-        // The monitors close connections, and a RedisClient's pipeline cannot replace its own.
-        if (reader.style().entry() != ReadStyle.Entry.REDIS_CLIENT
-            || reader.style().pipelined() == 0) {
-          throw e;
-        }
       }
       Waiting.hold(20);
     }

@@ -23,9 +23,12 @@ final class FixedSeeds {
       "12,13,32,39,40,47,136,138,451,567,1000006,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
           + ",6000002,6000003,6000010,6000016,6000045";
 
-  /** These seeds have failovers under load, a stall, and a comparison with plain Jedis. */
+  /**
+   * These seeds have failovers under load, a stall, and a comparison with plain Jedis. The last one
+   * reads through a {@code RedisClient}'s pipeline under {@code within} after a demotion.
+   */
   private static final String WITH_RETRY_WRITES =
-      "35,205,1000010,1000042,1000098,1000138,1000146,1001241";
+      "35,205,1000010,1000042,1000098,1000138,1000146,1001241,4000002";
 
   /** These seeds use {@code asPool()} with the README's settings, in failovers and switchovers. */
   private static final String AS_POOL_WITH_README = "7005157,7188674";
