@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.client.pool.marker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +58,17 @@ class MarkerKeyTest {
       earlier = later;
     }
     assertThat(key.reserve("old", 0, SECOND)).isFalse();
+  }
+
+  @Test
+  void aMarkerMayOvertakeThoseOfAllOtherConnectionsOfALargePool() {
+    for (int round = 0; round < 3; round++) {
+      List<Marker> overtaken = Stream.generate(key::next).limit(500).toList();
+      Marker first = key.next();
+      overtaken.forEach(marker -> marker.replied(0L));
+      first.replied(1L);
+    }
+    assertThat(key.reserve("old", 0, SECOND)).isTrue();
   }
 
   @Test
