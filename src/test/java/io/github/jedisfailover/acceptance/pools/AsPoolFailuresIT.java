@@ -8,6 +8,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.Future;
@@ -77,7 +78,9 @@ class AsPoolFailuresIT {
       Pipeline pipeline = jedis.pipelined();
       pipeline.incr("n");
       refuseWrites(true);
-      assertThatThrownBy(pipeline::sync).isInstanceOf(MasterUnavailableException.class);
+      assertThatThrownBy(pipeline::sync)
+          .isInstanceOf(MasterUnavailableException.class)
+          .hasMessageNotContaining("Response");
       refuseWrites(false);
       assertThat(jedis.info("replication")).contains("role:master");
       assertThatThrownBy(() -> pipeline.incr("n")).isInstanceOf(JedisConnectionException.class);
@@ -89,14 +92,16 @@ class AsPoolFailuresIT {
     assertThat(client.get("n")).isEqualTo("11");
   }
 
-  @Test
-  void theRestOfATransactionNeverRunsAfterADisconnect() {
+  @ParameterizedTest(name = "opened by the object: {0}")
+  @ValueSource(booleans = {true, false})
+  void theRestOfATransactionNeverRunsAfterADisconnect(boolean own) {
     try (Jedis jedis = impatient.getResource()) {
-      Transaction transaction = new Transaction(jedis.getConnection());
+      Transaction transaction = own ? jedis.multi() : new Transaction(jedis.getConnection());
       transaction.incr("n");
       jedis.disconnect();
       assertThatThrownBy(() -> transaction.incr("n")).isInstanceOf(JedisConnectionException.class);
-      assertThatThrownBy(transaction::exec).isInstanceOf(JedisConnectionException.class);
+      assertThatThrownBy(transaction::exec)
+          .isInstanceOfAny(JedisConnectionException.class, IllegalStateException.class);
     }
     assertThat(client.exists("n")).isFalse();
   }
@@ -123,6 +128,22 @@ class AsPoolFailuresIT {
       refuseWrites(true);
       assertThatThrownBy(pipeline::sync).isInstanceOf(OutcomeUnknownException.class);
       assertThat(jedis.get("n")).isEqualTo("10000");
+    }
+  }
+
+  @Test
+  void aBoundPipelineThatADemotedMasterRefusesThrows() {
+    try (Jedis jedis = client.asPool().getResource()) {
+      jedis.select(3);
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      stage.source.onHint(() -> stage.source.say(stage.one, stage.master));
+      Pipeline pipeline = jedis.pipelined();
+      pipeline.get("n");
+      pipeline.incr("n");
+      assertThatThrownBy(pipeline::sync).isInstanceOf(NotAppliedException.class);
+      assertThat(jedis.incr("n")).isEqualTo(1);
+      assertThat(stage.one.info("keyspace")).containsOnlyKeys("db3");
     }
   }
 

@@ -215,6 +215,22 @@ class AsPoolStateIT {
     }
   }
 
+  @ParameterizedTest(name = "ended by exec: {0}")
+  @ValueSource(booleans = {true, false})
+  void aWatchAfterALostOneDoesNotAbortALaterTransaction(boolean byExec) {
+    try (Jedis jedis = pool.getResource()) {
+      jedis.select(3);
+      jedis.watch("k");
+      switchOver();
+      jedis.watch("k");
+      assertThat(byExec ? jedis.multi().exec() : jedis.unwatch()).isIn(null, "OK");
+      jedis.set("k", "changed");
+      Transaction transaction = jedis.multi();
+      transaction.incr("n");
+      assertThat(transaction.exec()).containsExactly(1L);
+    }
+  }
+
   @Test
   void aLostWatchAlsoAbortsATransactionInsideAPipeline() {
     try (Jedis jedis = pool.getResource()) {

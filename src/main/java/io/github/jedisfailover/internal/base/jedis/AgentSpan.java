@@ -29,6 +29,9 @@ public final class AgentSpan<T> extends Connection {
    */
   private static final ThreadLocal<Reference<CommandArguments>> TRACED = new ThreadLocal<>();
 
+  /** Stands for all commands of this thread. */
+  private static final Reference<CommandArguments> ALL = new WeakReference<>(null);
+
   private final Supplier<T> exchange;
   private final Predicate<RuntimeException> diverts;
   private boolean ran;
@@ -78,12 +81,27 @@ public final class AgentSpan<T> extends Connection {
   /** Returns whether the command already has a span. */
   public static boolean covers(CommandArguments command) {
     Reference<CommandArguments> traced = TRACED.get();
-    return traced != null && traced.get() == command;
+    return traced == ALL || traced != null && traced.get() == command;
   }
 
   /** Lets a retry have a span of its own. */
   public static void end() {
-    TRACED.remove();
+    if (TRACED.get() != ALL) {
+      TRACED.remove();
+    }
+  }
+
+  /** Sends commands that agents have already seen, as described by {@link QueuedSpans}. */
+  static <R extends @Nullable Object> R withoutSpans(Supplier<R> sender) {
+    boolean nested = TRACED.get() == ALL;
+    TRACED.set(ALL);
+    try {
+      return sender.get();
+    } finally {
+      if (!nested) {
+        TRACED.remove();
+      }
+    }
   }
 
   /**

@@ -40,7 +40,7 @@ final class BoundCommands {
   List<@Nullable Object> batch(List<CommandArguments> commands) {
     connection.dropIfStale();
     List<@Nullable Object> replies = new ArrayList<>(commands.size());
-    if (state.isWatchLost() && isOnlyUnwatch(commands)) {
+    if (state.isWatchLost() && !connection.holdsConnection() && isOnlyUnwatch(commands)) {
       state.endTransaction(); // This needs no master.
       replies.add(SafeEncoder.encode("OK"));
       return replies;
@@ -61,6 +61,7 @@ final class BoundCommands {
           exchange(loan, commands.subList(from, commands.size()), replies);
           return null;
         });
+    calls.checkBound(commands, replies);
     return replies;
   }
 
@@ -126,7 +127,7 @@ final class BoundCommands {
     try {
       return state.isWatchLost() ? null : connection.use(loan -> transaction(loan, commands));
     } finally {
-      boolean open = state.isQueueing() || state.isWatching() && !state.isWatchLost();
+      boolean open = state.isQueueing() || state.isWatching();
       queued.clear();
       state.endTransaction();
       if (open) {

@@ -72,6 +72,9 @@ public interface ClientCalls {
     void giveBack(@Nullable List<CommandArguments> resets);
   }
 
+  /** May throw instead of letting a pipeline on a {@link Loan} have these replies. */
+  default void checkBound(List<CommandArguments> commands, List<@Nullable Object> replies) {}
+
   /** Returns the conversion of the command's raw reply, or null if it needs none. */
   default @Nullable UnaryOperator<@Nullable Object> formOf(CommandArguments command) {
     return null;

@@ -62,7 +62,7 @@ final class ConnectionLifecycle {
   ClientConnection forBatches() {
     ClientConnection current = forBatches;
     if (current == null) {
-      current = new ClientConnection(this, calls.protocol());
+      current = new ClientConnection(this, true);
       forBatches = current;
     }
     return current;
@@ -120,6 +120,7 @@ final class ConnectionLifecycle {
 
   private void finish(boolean aborted) {
     Holder jedis = holder;
+    boolean inTransaction = flow.isCollecting();
     try {
       // Without a timeout, the unread command is a blocking one that its caller is about to await.
       if (pipeline.isDue() && !dispatch.isInfinite()) {
@@ -130,7 +131,7 @@ final class ConnectionLifecycle {
       }
     } finally {
       boolean hadState = dispatch.release();
-      if (aborted || hadState || !flow.isIdle()) {
+      if (aborted || inTransaction || hadState || !flow.isIdle()) {
         fail(new JedisConnectionException("The connection was closed"));
       }
     }

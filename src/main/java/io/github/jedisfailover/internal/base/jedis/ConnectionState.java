@@ -85,7 +85,7 @@ final class ConnectionState {
         }
       }
     }
-    if (watching && !watchLost) {
+    if (watching) {
       resets.add(new CommandArguments(Command.UNWATCH));
     }
     return lasting || queueing ? null : resets;

@@ -23,7 +23,7 @@ public abstract class SocketlessJedis extends Jedis {
   private volatile @Nullable Runnable cancel;
 
   protected SocketlessJedis(ClientCalls calls) {
-    super(new ClientConnection(new ConnectionLifecycle(calls), null));
+    super(new ClientConnection(new ConnectionLifecycle(calls), false));
     shared = ((ClientConnection) connection).shared();
   }
 

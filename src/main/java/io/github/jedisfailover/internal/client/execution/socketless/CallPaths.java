@@ -30,7 +30,7 @@ public record CallPaths(
 
   /** Returns the calls for one pipeline, transaction or subscription of Jedis' own clients. */
   public ClientCalls ofJedis() {
-    return new ConnectionCalls(this);
+    return new JedisClientCalls(this);
   }
 
   /** Returns the calls for one of Spring's connections over this client. */

@@ -30,11 +30,11 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Runs the calls of one connection without a socket. This class serves Jedis' own clients, and its
- * subclasses serve the pool and Spring. Not thread-safe.
+ * Runs the calls of one connection without a socket on the client. Its subclasses serve the pool,
+ * Spring and Jedis' own clients. Not thread-safe.
  */
 @NullMarked
-class ConnectionCalls implements ClientCalls {
+abstract class ConnectionCalls implements ClientCalls {
   final CallPaths paths;
   final UnconfirmedWrites writes = new UnconfirmedWrites();
   private @Nullable ScanCursors cursors;
