@@ -162,8 +162,11 @@ abstract class ConnectionCalls implements ClientCalls {
   }
 
   private @Nullable Object inForm(CommandArguments command, @Nullable Object reply) {
-    UnaryOperator<@Nullable Object> form =
-        reply instanceof JedisDataException ? null : formOf(command);
+    // Most replies are of these types, which have one form.
+    if (reply instanceof byte[] || reply instanceof Long || reply instanceof JedisDataException) {
+      return reply;
+    }
+    UnaryOperator<@Nullable Object> form = formOf(command);
     return form == null ? reply : form.apply(reply);
   }
 
