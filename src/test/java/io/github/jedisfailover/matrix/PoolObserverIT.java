@@ -28,12 +28,12 @@ class PoolObserverIT {
       RedisFailoverClient.builder()
           .nodes(SERVERS.group().addresses())
           .staticNodes()
-          .observeCalls(this::begin)
+          .observeCalls((name, database, operation, size) -> begin(operation, size))
           .build();
 
   @AutoClose private final Jedis jedis = client.asPool().getResource();
 
-  private CallObserver.Call begin(String name, int database, String operation, int size) {
+  private CallObserver.Call begin(String operation, int size) {
     return result ->
         observed.add(
             "%s of %d at %s %s"
