@@ -11,7 +11,6 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.LogLines;
-import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
@@ -21,58 +20,38 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Timeouts that defeat each other cause one warning, and others cause none. */
-@NeedsRedis7("busy-reply-threshold")
 class ConflictingTimeoutsIT {
   private static final String SCRIPT = "retryWrites can retry an endless script";
 
   @Test
-  void theMonitorsTimesAreComparedWithTheThreshold() {
+  void aDetectionTimeBelowSixSecondsLetsAScriptBeRetried() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
-      setThreshold(group, 5_000);
       assertThat(warnings(group, "preset=recommended")).isEmpty();
+      assertThat(warnings(group, "preset=recommended&hungAfter=6s")).isEmpty();
       assertThat(warnings(group, "preset=standard&downAfter=5s&retryWrites=true"))
           .singleElement()
           .asString()
-          .contains(SCRIPT, "downAfter (5000 ms)", "busy-reply-threshold (5000 ms)");
-
-      setThreshold(group, 10_000);
-      assertThat(warnings(group, "preset=recommended&hungAfter=11s")).isEmpty();
-      assertThat(warnings(group, "preset=recommended"))
-          .singleElement()
-          .asString()
-          .contains(SCRIPT, "hungAfter (10000 ms)");
-
-      setThreshold(group, 0);
-      assertThat(warnings(group, "preset=recommended"))
-          .singleElement()
-          .asString()
-          .contains(SCRIPT, "is 0");
-
-      addUserWithoutConfig(group);
-      String users = "&user=app&password=secret&monitorUser=default&monitorPassword=any";
-      assertThat(warnings(group, "preset=recommended" + users)).hasSize(1);
+          .contains(SCRIPT, "downAfter (5000 ms) is below 6000 ms");
     }
   }
 
   @Test
-  void theSentinelsTimeIsComparedWithCallTimeoutAndTheThreshold() {
+  void theSentinelsTimeIsComparedWithCallTimeoutAndTheSilenceOfAScript() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(1);
-      try (RealSentinels real = RealSentinels.start(servers, group, "", Duration.ofSeconds(10))) {
+      try (RealSentinels real = RealSentinels.start(servers, group, "", Duration.ofSeconds(5))) {
         String sentinels = "sentinels=" + text(real.addresses());
-        assertThat(warnings(group, sentinels + "&preset=recommended")).isEmpty();
-        assertThat(warnings(group, sentinels))
+        assertThat(warnings(group, sentinels + "&callTimeout=5s"))
             .singleElement()
             .asString()
-            .contains("callTimeout (10000 ms)", "down-after-milliseconds (10000)");
+            .contains("callTimeout (5000 ms)", "down-after-milliseconds (5000)");
 
-        setThreshold(group, 20_000);
-        assertThat(warnings(group, sentinels + "&callTimeout=11s")).isEmpty();
+        assertThat(warnings(group, sentinels)).isEmpty();
         assertThat(warnings(group, sentinels + "&preset=recommended"))
             .singleElement()
             .asString()
-            .contains(SCRIPT, "the Sentinels' down-after-milliseconds (10000 ms)");
+            .contains(SCRIPT, "the Sentinels' down-after-milliseconds (5000 ms)");
 
         assertThat(
                 warnings(
@@ -80,10 +59,6 @@ class ConflictingTimeoutsIT {
                     sentinels + "&preset=recommended",
                     settings -> JedisFailoverPool.builder().settings(settings).build()::close))
             .as("a pool retries nothing")
-            .isEmpty();
-
-        addUserWithoutConfig(group);
-        assertThat(warnings(group, sentinels + "&preset=recommended&user=app&password=secret"))
             .isEmpty();
       }
     }
@@ -131,18 +106,5 @@ class ConflictingTimeoutsIT {
 
   private static String text(List<NodeAddress> addresses) {
     return String.join(",", addresses.stream().map(NodeAddress::toString).toList());
-  }
-
-  private static void addUserWithoutConfig(RedisGroup group) {
-    String[] user = {"SETUSER", "app", "on", ">secret", "~*", "&*", "+@all", "-config"};
-    group.nodes().forEach(node -> node.command("ACL", user));
-  }
-
-  private static void setThreshold(RedisGroup group, int millis) {
-    group
-        .nodes()
-        .forEach(
-            node ->
-                node.command("CONFIG", "SET", "busy-reply-threshold", Integer.toString(millis)));
   }
 }

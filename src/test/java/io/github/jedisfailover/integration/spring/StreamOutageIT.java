@@ -9,6 +9,8 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -132,6 +134,22 @@ class StreamOutageIT {
     assertThat(poll(block(1))).isEmpty();
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(90));
     assertThat(node.info("errorstats")).containsKey("errorstat_NOREPLICAS");
+  }
+
+  @Test
+  void aReadAtAMasterThatCannotSaveReturnsNothingAndDoesNotSpin() throws Exception {
+    node.command("CONFIG", "SET", "save", "3600 1");
+    Path directory = Path.of((String) ((List<?>) node.command("CONFIG", "GET", "dir")).get(1));
+    Files.createDirectory(directory.resolve("dump.rdb"));
+    node.command("BGSAVE");
+    await().until(() -> "err".equals(node.info("persistence").get("rdb_last_bgsave_status")));
+
+    long start = System.nanoTime();
+    assertThat(poll(block(1))).isEmpty();
+
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(90));
+    assertThat(node.info("errorstats")).containsKey("errorstat_MISCONF");
+    assertThatThrownBy(() -> poll(StreamReadOptions.empty())).hasStackTraceContaining("MISCONF");
   }
 
   @Test

@@ -23,6 +23,7 @@ public record BlockingWait(int index, boolean inSeconds, long nanos, boolean end
       case "BLPOP", "BRPOP", "BRPOPLPUSH", "BLMOVE", "BZPOPMIN", "BZPOPMAX" ->
           seconds(command, last);
       case "BLMPOP", "BZMPOP" -> seconds(command, 1);
+      case "BZMOVE" -> seconds(command, 4);
       case "BLMOVEM" -> seconds(command, 5);
       case "XREAD", "XREADGROUP" -> millis(command, afterBlock(command, 1), true);
       case "TS.READ" -> millis(command, afterBlock(command, 3), false);

@@ -172,13 +172,13 @@ public final class CommandTraits {
      * The command takes elements from a queue without blocking, and changes nothing if the queue is
      * empty.
      */
-    POP(Match.NAME, "LPOP RPOP LMPOP LMOVE LMOVEM RPOPLPUSH SPOP ZPOPMIN ZPOPMAX ZMPOP"),
+    POP(Match.NAME, "LPOP RPOP LMPOP LMOVE LMOVEM RPOPLPUSH SPOP ZPOPMIN ZPOPMAX ZMPOP ZMOVE"),
 
     /** The command is like a {@link #POP}, but may block at the server. */
     BLOCKING_POP(
         Match.NAME,
         """
-        BLPOP BRPOP BLMPOP BLMOVE BLMOVEM BRPOPLPUSH BZPOPMIN BZPOPMAX BZMPOP XREADGROUP
+        BLPOP BRPOP BLMPOP BLMOVE BLMOVEM BRPOPLPUSH BZPOPMIN BZPOPMAX BZMPOP BZMOVE XREADGROUP
         """),
 
     /** The command is not a pop, but its reply may also give the caller a job or a lock. */

@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.discovery.startup;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
-import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
@@ -13,23 +12,19 @@ import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.startup.TimeoutConflicts.Detection;
-import io.github.jedisfailover.internal.monitor.embedded.MonitorConfigs;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Reads the timeouts of the monitors and the master once, and logs their {@link TimeoutConflicts}
- * with the client's settings. A value that cannot be read causes no warning.
+ * Reads the timeouts of the monitors once, and logs their {@link TimeoutConflicts} with the
+ * client's settings. A value that cannot be read causes no warning.
  */
 @NullMarked
 public final class TimeoutCheck implements AutoCloseable {
@@ -42,23 +37,17 @@ public final class TimeoutCheck implements AutoCloseable {
   private final Optional<MonitorConfig> ownMonitor;
   private final RemoteMonitors monitors;
   private final BriefTalks toMonitors;
-  private final BriefTalks toMaster;
 
   public TimeoutCheck(FailoverConfig config, boolean retriesWrites, BuiltInSource source) {
     this.retriesWrites = retriesWrites;
     this.config = config;
-    // The times of a client that may not lead never apply, and it may lack CONFIG.
+    // The times of a client that may not lead never apply.
     ownMonitor = source.monitorConfig().filter(MonitorConfig::mayLead);
     monitors = source.monitors();
-    toMonitors = talks(monitors.login(), ProtocolText.OBSERVER_NAME);
-    toMaster =
-        talks(
-            ownMonitor.map(m -> MonitorConfigs.login(config, m)).orElse(config.clientConfig()),
-            config.clientName());
-  }
-
-  private static BriefTalks talks(JedisClientConfig login, String name) {
-    return new BriefTalks(new LinkConfig(login, name, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
+    toMonitors =
+        new BriefTalks(
+            new LinkConfig(
+                monitors.login(), ProtocolText.OBSERVER_NAME, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
   }
 
   /** Runs the check in the background as soon as a master is known. */
@@ -66,7 +55,7 @@ public final class TimeoutCheck implements AutoCloseable {
     boolean hasRemoteMonitors = !monitors.addresses().isEmpty();
     boolean checksScripts = retriesWrites && (ownMonitor.isPresent() || hasRemoteMonitors);
     if (checksScripts || hasRemoteMonitors && !monitors.embedded()) {
-      threads.startSoon("timeout-check", () -> awaitMaster(master).ifPresent(this::run));
+      threads.startSoon("timeout-check", () -> awaitMaster(master).ifPresent(known -> run()));
     }
   }
 
@@ -78,12 +67,10 @@ public final class TimeoutCheck implements AutoCloseable {
     return known;
   }
 
-  private void run(NodeAddress master) {
+  private void run() {
     Optional<Detection> detection = ownMonitor.map(TimeoutCheck::detection).or(this::checkMonitors);
-    if (retriesWrites && detection.isPresent()) {
-      ask(toMaster, master, this::busyReplyThreshold)
-          .flatMap(threshold -> TimeoutConflicts.ofRetriedScripts(detection.get(), threshold))
-          .ifPresent(this::warn);
+    if (retriesWrites) {
+      detection.flatMap(TimeoutConflicts::ofRetriedScripts).ifPresent(this::warn);
     }
     log.debug("[{}] compared the timeouts", config.clientName());
   }
@@ -97,7 +84,7 @@ public final class TimeoutCheck implements AutoCloseable {
   private Optional<Detection> checkMonitors() {
     List<Report> reports = new ArrayList<>();
     for (NodeAddress monitor : monitors.addresses()) {
-      ask(toMonitors, monitor, this::report).ifPresent(reports::add);
+      ask(monitor).ifPresent(reports::add);
     }
     Optional<Detection> detection =
         Detection.ofQuorum(
@@ -128,20 +115,9 @@ public final class TimeoutCheck implements AutoCloseable {
             replicas.stream().anyMatch(replica -> replica.asMap().containsKey("serves-reads"))));
   }
 
-  /** Redis 6.2 does not have this name, and does not retry writes either. */
-  private Optional<Long> busyReplyThreshold(Connection master) {
-    String command = ownMonitor.map(m -> m.renamedCommands().get("config")).orElse("CONFIG");
-    List<String> pair =
-        Connections.texts(
-            Connections.reply(
-                master, () -> SafeEncoder.encode(command), "GET", "busy-reply-threshold"));
-    return pair.size() == 2 ? Optional.of(Long.parseLong(pair.get(1))) : Optional.empty();
-  }
-
-  private <T> Optional<T> ask(
-      BriefTalks talks, NodeAddress server, Function<Connection, Optional<T>> query) {
+  private Optional<Report> ask(NodeAddress server) {
     try {
-      return talks.askAgainIfDropped(server, query);
+      return toMonitors.askAgainIfDropped(server, this::report);
     } catch (JedisException | NumberFormatException e) {
       log.debug(
           "[{}] cannot read the timeouts of {}: {}", config.clientName(), server, e.toString());
@@ -156,6 +132,5 @@ public final class TimeoutCheck implements AutoCloseable {
   @Override
   public void close() {
     toMonitors.close();
-    toMaster.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
+import io.github.jedisfailover.internal.client.routing.retry.Silence;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -44,23 +45,13 @@ final class TimeoutConflicts {
             .formatted(callTimeoutMillis, sentinels.millis()));
   }
 
-  /**
-   * A master replicates the marker of a running script only when it begins to reply {@code BUSY}.
-   * If it is replaced earlier, its successor lacks the marker, and the script is retried there.
-   *
-   * @param thresholdMillis 0 if the master never replies {@code BUSY}
-   */
-  static Optional<String> ofRetriedScripts(Detection detection, long thresholdMillis) {
-    if (thresholdMillis > 0 && detection.millis() > thresholdMillis) {
+  /** The client retries a script whose master is replaced before its {@link Silence} is long. */
+  static Optional<String> ofRetriedScripts(Detection detection) {
+    if (detection.millis() >= Silence.LONG_MILLIS) {
       return Optional.empty();
     }
-    String conflict =
-        thresholdMillis == 0
-            ? "the master's busy-reply-threshold is 0, so it never replies BUSY"
-            : "%s (%d ms) is not above the master's busy-reply-threshold (%d ms)"
-                .formatted(detection.setting(), detection.millis(), thresholdMillis);
     return Optional.of(
-        "retryWrites can retry an endless script on the next master, which then hangs too, because %s. Keep %s above a positive busy-reply-threshold on all nodes"
-            .formatted(conflict, detection.setting()));
+        "retryWrites can retry an endless script on the next master, which then hangs too, because %s (%d ms) is below %d ms. Raise it to at least that time"
+            .formatted(detection.setting(), detection.millis(), Silence.LONG_MILLIS));
   }
 }

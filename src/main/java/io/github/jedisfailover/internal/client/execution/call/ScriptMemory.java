@@ -5,6 +5,10 @@ import io.github.jedisfailover.internal.client.execution.marking.ResentScripts;
 import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.retry.LuaLoops;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -32,6 +36,8 @@ public final class ScriptMemory {
   private final ScriptTexts loaded = new ScriptTexts();
   private final ScriptTexts evaluated = new ScriptTexts();
   private final ResentScripts<WriteRecovery> resent = new ResentScripts<>();
+  private final FinishedScripts digests = new FinishedScripts();
+  private final FinishedScripts functions = new FinishedScripts();
   private final MonotonicClock clock;
   private volatile long flushedAt;
 
@@ -49,7 +55,39 @@ public final class ScriptMemory {
       }
     } else if (command == Command.SCRIPT && arguments.size() > 1) {
       noteScript(arguments);
+    } else if (command == Command.FUNCTION && DataWrites.contain(arguments)) {
+      functions.clear(); // Their code may change.
     }
+  }
+
+  /** Notes a command that has had a reply other than an error. It is cheap for most commands. */
+  public void succeeded(CommandArguments command) {
+    if (CommandTraits.has(command, Trait.SCRIPT)) {
+      String name = CommandNames.name(command);
+      if (name.startsWith("FCALL")) {
+        functions.add(command);
+      } else if (name.startsWith("EVALSHA")) {
+        digests.add(command);
+      }
+    }
+  }
+
+  /**
+   * Returns whether the command runs a script that may never end. Without its text, a script counts
+   * as harmless once it has succeeded.
+   */
+  boolean mayLoop(CommandArguments command) {
+    if (!CommandTraits.has(command, Trait.SCRIPT) || command.size() < 2) {
+      return false;
+    }
+    String name = CommandNames.name(command);
+    if (name.startsWith("FCALL")) {
+      return !functions.contain(command);
+    }
+    byte[] text = name.startsWith("EVALSHA") ? text(command) : CommandNames.at(command, 1).getRaw();
+    return text == null
+        ? !digests.contain(command)
+        : LuaLoops.arePossibleIn(new String(text, StandardCharsets.ISO_8859_1));
   }
 
   private void noteScript(CommandArguments arguments) {

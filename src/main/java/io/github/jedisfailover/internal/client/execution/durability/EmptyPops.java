@@ -8,9 +8,8 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Recognizes an attempt whose only writes are pops that found nothing. They need no
- * acknowledgement, although a marker of {@code retryWrites} makes {@code WAIT} wait for one. Pure,
- * and not thread-safe.
+ * Recognizes an attempt whose only writes are pops that found nothing. They have changed nothing,
+ * so they need neither a lease nor an acknowledgement. Pure, and not thread-safe.
  */
 @NullMarked
 final class EmptyPops {
@@ -18,13 +17,9 @@ final class EmptyPops {
   private static final int MOST_COMMANDS = 1_000_000;
 
   private final BitSet positions = new BitSet(0);
-  private boolean possible;
+  private boolean possible = true;
   private int commands;
   private int replies;
-
-  EmptyPops(boolean enabled) {
-    possible = enabled;
-  }
 
   void sent(CommandArguments command) {
     if (possible) {

@@ -18,9 +18,6 @@ import redis.clients.jedis.args.Rawable;
 final class EarlyMessages {
   private static final String PUBLISH = "publish";
 
-  /** With these, a call may run before one that stands earlier in the text. */
-  private static final Pattern JUMPS = Pattern.compile("\\b(for|while|repeat|function)\\b");
-
   private static final Pattern CALL = Pattern.compile("call\\s*\\(");
 
   private EarlyMessages() {}
@@ -32,7 +29,7 @@ final class EarlyMessages {
     }
     String text = CommandNames.exact(script, 1).toLowerCase(Locale.ROOT);
     int first = text.indexOf(PUBLISH);
-    if (first >= 0 && (JUMPS.matcher(text).find() || CALL.matcher(text).find(first))) {
+    if (first >= 0 && (LuaLoops.arePossibleIn(text) || CALL.matcher(text).find(first))) {
       return true;
     }
     int index = 0;
