@@ -137,9 +137,9 @@ class SuspectScriptsIT {
     return (String) stage.master().command("SCRIPT", "LOAD", script);
   }
 
-  /** Only the first master has the text, so Spring sends it only to the successor. */
+  /** Other programs have loaded the text, so Spring needs only its digest. */
   private Consumer<String> spring(String text) {
-    stage.master().command("SCRIPT", "LOAD", text);
+    loadEverywhere(text);
     FailoverConnectionFactory factory = new FailoverConnectionFactory(client);
     factory.start();
     StringRedisTemplate template = new StringRedisTemplate(factory);
