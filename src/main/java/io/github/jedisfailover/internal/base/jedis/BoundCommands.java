@@ -42,6 +42,7 @@ final class BoundCommands {
     List<@Nullable Object> replies = new ArrayList<>(commands.size());
     if (state.isWatchLost() && !connection.holdsConnection() && isOnlyUnwatch(commands)) {
       state.endTransaction(); // This needs no master.
+      reportLostWatch();
       replies.add(SafeEncoder.encode("OK"));
       return replies;
     }
@@ -125,7 +126,9 @@ final class BoundCommands {
   @Nullable Object transaction(List<CommandArguments> commands) {
     connection.dropIfStale();
     try {
-      return state.isWatchLost() ? null : connection.use(loan -> transaction(loan, commands));
+      return state.isWatchLost()
+          ? reportLostWatch()
+          : connection.use(loan -> transaction(loan, commands));
     } finally {
       boolean open = state.isQueueing() || state.isWatching();
       queued.clear();
@@ -148,7 +151,7 @@ final class BoundCommands {
       throw e; // The durability has prevented the write.
     } catch (JedisConnectionException e) {
       if (watched) {
-        return null;
+        return reportLostWatch();
       }
       throw new NotAppliedException(
           "The transaction was not applied, because its connection broke before EXEC was sent", e);
@@ -160,16 +163,26 @@ final class BoundCommands {
       }
     }
     if (state.isWatchLost() || watched && errors.stream().anyMatch(this::isDemotion)) {
-      return null;
+      return reportLostWatch();
     }
     exchange(loan, List.of(new CommandArguments(Command.EXEC)), replies);
     Object reply = replies.get(replies.size() - 1);
     if (reply instanceof JedisDataException error) {
       errors.forEach(error::addSuppressed);
       // The server has discarded a transaction whose EXEC a switchover had paused.
-      return watched && isDemotion(error) ? null : error;
+      return watched && isDemotion(error) ? reportLostWatch() : error;
     }
     return reply;
+  }
+
+  /** Returns the reply of an aborted transaction, unless Spring expects an exception. */
+  private static @Nullable Object reportLostWatch() {
+    if (SpringCalls.END_OF_WATCH.isMarked()) {
+      throw new NotAppliedException(
+          "The transaction was not applied, because its WATCH was lost with the connection to the master",
+          null);
+    }
+    return null;
   }
 
   private boolean isDemotion(JedisDataException error) {
