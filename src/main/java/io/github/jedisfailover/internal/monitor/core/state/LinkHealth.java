@@ -150,9 +150,15 @@ public final class LinkHealth {
     return lastError;
   }
 
-  /** The script has also blocked the request before the PING, so that wait counts as silence. */
-  public void repliedBusy(String reply) {
+  /**
+   * The script has also blocked the request before the PING, so that wait counts as silence. A
+   * leader's other requests can get BUSY so often that no PING becomes due.
+   */
+  public void repliedBusy(String reply, long now) {
     script.busy(reply);
+    if (actPing == NEVER) {
+      actPing = now;
+    }
     pingUnsent = false;
     actPing -= pingQueuedMillis;
     pingQueuedMillis = 0;

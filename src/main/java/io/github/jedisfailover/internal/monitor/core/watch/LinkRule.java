@@ -94,7 +94,7 @@ public final class LinkRule {
         s.report(g, CoreAction.Level.DEBUG, "-cmd-link-reconnection", payload);
       }
       if (in.sign() == CoreInput.LinkDown.Sign.BUSY) {
-        n.link.repliedBusy(in.reason());
+        n.link.repliedBusy(in.reason(), s.now);
       } else {
         n.link.script.lostContact();
       }
@@ -131,7 +131,7 @@ public final class LinkRule {
     if (refusesWrites || pong) {
       n.process().endReboot(); // it has loaded its data
     } else if (error == ServerError.BUSY) {
-      n.link.repliedBusy(in.reply());
+      n.link.repliedBusy(in.reply(), s.now);
     }
   }
 
