@@ -22,6 +22,8 @@
  *   <li>{@code LeasePoll} gets the lease for fenced writes from the registers, without the leader.
  * </ol>
  *
+ * <p>Scripts can block so many nodes that no leader is elected. {@code LeaderlessKills} ends them.
+ *
  * <p>A restart empties a register or restores an older one, which the run ID reveals. Without a
  * majority of valid registers, a {@code SavedMajority} may elect, which assumes that its files have
  * every decisive commit. Otherwise all members together recover from the newest record that is

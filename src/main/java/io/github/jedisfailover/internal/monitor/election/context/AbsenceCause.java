@@ -20,6 +20,9 @@ public enum AbsenceCause {
       "trustAnchors",
       "fatal alert",
       "SSL"),
+  SCRIPT(
+      "A script blocks these nodes. Send them SCRIPT KILL or FUNCTION KILL, as running clients do after downAfter. If the script has written, stop them with SHUTDOWN NOSAVE, and start them again",
+      "BUSY "),
   REJECTION(
       "Correct the reported problem on these nodes",
       "election state",

@@ -53,6 +53,7 @@ public final class Context {
   private final Routes routes;
   private final OtherManagers managers = new OtherManagers();
   private final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
+  private final ScriptWatch scripts = new ScriptWatch();
   private final Set<String> loggedSubjects = new TreeSet<>();
   private long now;
   private long wakeAt;
@@ -108,6 +109,10 @@ public final class Context {
 
   public KeyspaceEventsWarning keyspaceEvents() {
     return keyspaceEvents;
+  }
+
+  public ScriptWatch scripts() {
+    return scripts;
   }
 
   /** The configured nodes, with the addresses under which the group knows them. */
@@ -235,6 +240,7 @@ public final class Context {
   public void beginStep(long nowMillis, long latestWakeAt) {
     now = nowMillis;
     wakeAt = latestWakeAt;
+    scripts.advanceTo(nowMillis);
   }
 
   /** Returns the actions since the end of the last step. */

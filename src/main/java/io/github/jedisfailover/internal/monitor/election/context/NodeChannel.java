@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
@@ -24,6 +25,9 @@ public final class NodeChannel {
   private final Consumer<ElectionInput.LinkLost> onLoss;
   private final Deque<Request> requests = new ArrayDeque<>();
   private boolean identified;
+
+  /** When the core sent its oldest query that no reply has followed. */
+  private long queriedAt = Long.MAX_VALUE;
 
   private record Request(long sentAt, Consumer<List<Object>> callback) {}
 
@@ -79,12 +83,46 @@ public final class NodeChannel {
 
   public void execute(CoreAction.ToLink action) {
     if (isOpen()) {
+      if (action instanceof CoreAction.Ping || action instanceof CoreAction.AskInfo) {
+        queriedAt = Math.min(queriedAt, context.now());
+      }
       context.emit(new ElectionAction.Execute(link, action));
     }
   }
 
   public void receive(List<Object> replies) {
+    for (Object reply : replies) {
+      if (!(reply instanceof ElectionInput.ErrorReply error)) {
+        context.scripts().answered(route);
+      } else if (ServerError.of(error.message()) == ServerError.BUSY) {
+        noteBusy(error.message());
+      }
+    }
     requests.remove().callback().accept(replies);
+  }
+
+  /** Notes what the result of a command of the core shows about a script. */
+  public void observe(CoreInput.FromLink result) {
+    if (result instanceof CoreInput.Pong pong && ServerError.of(pong.reply()) == ServerError.BUSY) {
+      noteBusy(pong.reply());
+      queriedAt = Long.MAX_VALUE;
+    } else if (result instanceof CoreInput.Pong || result instanceof CoreInput.InfoRead) {
+      context.scripts().answered(route);
+      queriedAt = Long.MAX_VALUE;
+    }
+  }
+
+  /** The connection has ended by itself. A script can have made its handshake fail. */
+  public void lost(ElectionInput.LinkLost loss) {
+    if (loss.sign() == CoreInput.LinkDown.Sign.BUSY) {
+      noteBusy(loss.reason());
+    }
+    fail(loss.reason(), loss.sign());
+  }
+
+  private void noteBusy(String reply) {
+    long askedAt = Math.min(queriedAt, context.now() - waitingMillis());
+    context.scripts().busy(route, link, reply, askedAt);
   }
 
   /** Closes the connection and notifies its owner. */
