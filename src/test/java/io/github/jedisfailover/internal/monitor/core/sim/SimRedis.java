@@ -79,6 +79,9 @@ final class SimRedis {
 
   long frozenUntil;
 
+  /** {@code null} unless a script blocks the node. */
+  SimScript script;
+
   /** Its writes wait until then. */
   long pausedUntil;
 
@@ -112,6 +115,7 @@ final class SimRedis {
   void end(long now, boolean clean) {
     alive = false;
     endedAt = now;
+    script = null;
     if (clean) {
       disk.save(data);
     }

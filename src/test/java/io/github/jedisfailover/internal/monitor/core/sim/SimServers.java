@@ -14,6 +14,8 @@ import java.util.Set;
 
 /** The Redis nodes' side: what they do when a command of a monitor arrives. */
 final class SimServers {
+  private static final long KILL_TIMEOUT_MILLIS = 15_000;
+
   private final SimWorld w;
 
   SimServers(SimWorld world) {
@@ -53,6 +55,10 @@ final class SimServers {
       target = a.target();
     } else if (action instanceof CoreAction.StepDown a) {
       target = a.target();
+    } else if (action instanceof CoreAction.KillScript a) {
+      target = a.target();
+      // The connection of a kill reports its failure, which a lost message stands for.
+      w.at(KILL_TIMEOUT_MILLIS, () -> w.input(m, life, new CoreInput.KillAnswered(a.target(), "")));
     } else {
       return;
     }
@@ -76,7 +82,13 @@ final class SimServers {
       w.at(node.frozenUntil - w.now, () -> arrive(m, life, target, action));
       return;
     }
-    if (action instanceof CoreAction.Ping) {
+    if (action instanceof CoreAction.KillScript kill) {
+      reply(node, m, life, new CoreInput.KillAnswered(target, kill(node, kill)));
+    } else if (node.script != null) {
+      if (action instanceof CoreAction.Ping) {
+        reply(node, m, life, new CoreInput.Pong(target, node.script.busyReply()));
+      }
+    } else if (action instanceof CoreAction.Ping) {
       reply(node, m, life, new CoreInput.Pong(target, node.loading(w.now) ? "LOADING" : "PONG"));
     } else if (action instanceof CoreAction.AskInfo question) {
       InfoReport info = node.info(replicasOf(node), w.now);
@@ -89,6 +101,16 @@ final class SimServers {
     } else if (!node.loading(w.now)) {
       obey(node, m, life, target, action);
     }
+  }
+
+  private String kill(SimRedis node, CoreAction.KillScript kill) {
+    String reply =
+        node.script == null ? SimScript.NOT_BUSY : node.script.replyToKill(kill.function());
+    if (reply.equals(SimScript.OK)) {
+      node.script = null;
+      w.killedScripts++;
+    }
+    return reply;
   }
 
   private void obey(SimRedis node, SimMonitor m, int life, Target.Redis target, CoreAction action) {
@@ -179,7 +201,7 @@ final class SimServers {
     Map<NodeAddress, InfoReport> answers = new HashMap<>();
     for (NodeAddress a : m.seeds.seeds()) {
       SimRedis node = w.nodes.get(a);
-      if (node.alive && !node.frozen(w.now) && w.connected(m.address, a)) {
+      if (node.alive && !node.frozen(w.now) && node.script == null && w.connected(m.address, a)) {
         answers.put(a, node.info(replicasOf(node), w.now));
       }
     }
@@ -236,7 +258,7 @@ final class SimServers {
   void replicate() {
     for (NodeAddress a : w.nodeOrder) {
       SimRedis node = w.nodes.get(a);
-      if (!node.alive || node.frozen(w.now) || node.loading(w.now)) {
+      if (!node.alive || node.frozen(w.now) || node.loading(w.now) || node.script != null) {
         continue;
       }
       if (!node.master()) {
@@ -268,6 +290,7 @@ final class SimServers {
         master != null
             && master.alive
             && !master.frozen(w.now)
+            && master.script == null
             && w.connected(node.address, master.address);
     if (node.copying.step(reach ? master : null, w.now)) {
       DataSet before = node.data.copy();

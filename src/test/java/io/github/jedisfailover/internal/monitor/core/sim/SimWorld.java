@@ -59,6 +59,7 @@ final class SimWorld extends SimNet {
   private int lives;
   long steps;
   long handovers;
+  long killedScripts;
   long lostInHandover;
 
   /** Confirmed writes; {@code null} unless the group counts copies. */

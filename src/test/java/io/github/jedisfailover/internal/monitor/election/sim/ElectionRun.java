@@ -29,6 +29,7 @@ final class ElectionRun implements RandomRun {
   private final boolean hasJobs;
   private final boolean hasPauses;
   private final ElectionFaults faults;
+  private boolean hasScripts;
 
   /**
    * @param story receives the events, unless it is {@code null}
@@ -65,6 +66,13 @@ final class ElectionRun implements RandomRun {
     return run;
   }
 
+  /** A run in which scripts block nodes, first in a healthy group and then among other faults. */
+  static ElectionRun withScripts(long seed, StringBuilder story) {
+    ElectionRun run = new ElectionRun(seed, seed % 4 < 2, story);
+    run.hasScripts = true;
+    return run;
+  }
+
   @Override
   public ElectionWorld world() {
     return world;
@@ -79,11 +87,14 @@ final class ElectionRun implements RandomRun {
       new OrdinaryCrashes(world, faults).restartAll();
       return;
     }
+    Scripts scripts = new Scripts(world, faults);
     if (recreatesAll) {
       recreateAll();
     } else if (!clock.oneIn(5)) {
       new Ending(world, faults.crashed).awaitHealth();
-      if (clock.oneIn(100)) {
+      if (hasScripts) {
+        scripts.play();
+      } else if (clock.oneIn(100)) {
         loseMemberForLong();
       } else if (world.hungAfter > 0 && world.slowMillis == 0 && clock.oneIn(2)) {
         new Hangs(world, faults).play();
@@ -108,6 +119,9 @@ final class ElectionRun implements RandomRun {
       if (world.hungAfter > 0 && clock.oneIn(3)) {
         faults.hangMaster();
       }
+      if (hasScripts && clock.oneIn(2)) {
+        scripts.inject();
+      }
       faults.injectOne();
       clock.run(
           clock.between(
@@ -115,6 +129,7 @@ final class ElectionRun implements RandomRun {
               clock.oneIn(2) ? 150 : 3 * Math.min(UNREACHABLE_AFTER, world.setup.downAfter()) / 2));
     }
     faults.end();
+    scripts.awaitEnd();
     new Ending(world, faults.crashed).awaitHealthOrOperator();
     world.count(Tally.SIMULATED_MILLIS, clock.now);
   }

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
- * {@link FenceCheck}, {@link WriteCheck}, {@link IdentityCheck}, {@link HangCheck} and {@link
- * Ending} state what must hold. A failure prints the events of its run, and {@code
- * -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
+ * {@link FenceCheck}, {@link WriteCheck}, {@link IdentityCheck}, {@link HangCheck}, {@link
+ * ScriptCheck}, {@link Scripts} and {@link Ending} state what must hold. A failure prints the
+ * events of its run, and {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class ElectionSimulationTest {
   private static final long ENOUGH_FOR_TOTALS = 25;
@@ -26,6 +26,8 @@ class ElectionSimulationTest {
   private static final Seeds RESTART_SEEDS = Seeds.simulation(100, 200);
 
   private static final Seeds SLOW_SEEDS = Seeds.simulation(30, 200);
+
+  private static final Seeds SCRIPT_SEEDS = Seeds.simulation(30, 500);
 
   private static final Seeds FIXED_ROLE_SEEDS = Seeds.simulation(30, 200);
 
@@ -69,6 +71,7 @@ class ElectionSimulationTest {
     ADDRESSES,
     NAMES,
     SLOW,
+    SCRIPTS,
     RESTARTS,
     FIXED_ROLES;
 
@@ -76,6 +79,7 @@ class ElectionSimulationTest {
       return switch (this) {
         case ADDRESSES, NAMES -> new ElectionRun(seed, this == NAMES, story);
         case SLOW -> ElectionRun.slow(seed, story);
+        case SCRIPTS -> ElectionRun.withScripts(seed, story);
         case RESTARTS -> new RestartRun(seed, story);
         case FIXED_ROLES -> new FixedRolesRun(seed, story);
       };
@@ -126,6 +130,24 @@ class ElectionSimulationTest {
                       seeds,
                       Tally.ACKNOWLEDGED_WRITES,
                       seeds * 10));
+              assertCapped(sums, CAPS, seeds);
+            });
+  }
+
+  @Test
+  @Tag("random")
+  void killsScriptsThatBlockOneOrTwoNodes() {
+    play(Kind.SCRIPTS, SCRIPT_SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertAtLeast(
+                  sums,
+                  Map.of(
+                      Tally.KILLED_SCRIPTS, seeds,
+                      Tally.LEADERLESS_KILLS, seeds / 4,
+                      Tally.SCRIPTS_WITHOUT_MAJORITY, seeds / 10,
+                      Tally.SCRIPT_FAILOVERS, seeds / 50));
               assertCapped(sums, CAPS, seeds);
             });
   }

@@ -34,6 +34,7 @@ final class ElectionWorld {
   final FenceCheck fence = new FenceCheck(this);
   final WriteCheck writes = new WriteCheck(this);
   final HangCheck hangs = new HangCheck(this);
+  final ScriptCheck scripts = new ScriptCheck(this);
   final SimDns dns = new SimDns();
   final IdentityCheck identities = new IdentityCheck(this);
   final RouteCheck routes = new RouteCheck(this);

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.sim.SimScript;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
@@ -21,6 +22,12 @@ final class NodeCommands {
 
   Object run(SimConnection connection, List<String> words) {
     SimNode node = connection.node;
+    if (words.get(0).equals("SCRIPT") || words.get(0).equals("FUNCTION")) {
+      String reply = node.killScript(words.get(0).equals("FUNCTION"));
+      return reply.equals(SimScript.OK) ? reply : new ElectionInput.ErrorReply(reply);
+    } else if (node.script != null) {
+      return new ElectionInput.ErrorReply(node.script.busyReply());
+    }
     return switch (words.get(0)) {
       case "PING" -> "PONG";
       case "ACL" -> List.of("user default on nopass ~* &* +@all");
@@ -74,6 +81,9 @@ final class NodeCommands {
           return masterLink(connection.node);
         }
         boolean all = words.get(2).equals("TYPE");
+        if (!all && !words.get(3).matches("\\d+")) {
+          return new ElectionInput.ErrorReply("ERR Invalid client ID");
+        }
         connection.hasListed |= all;
         return list(connection.node, all ? 0 : Long.parseLong(words.get(3)));
       case "KILL":

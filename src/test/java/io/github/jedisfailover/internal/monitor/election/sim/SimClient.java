@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** One JVM. It does the work of {@code ElectionRuntime} for a real {@link Participant}. */
 final class SimClient extends Host {
   private static final int MAX_STEPS_PER_MILLISECOND = 5_000;
+  private static final int KILL_TIMEOUT_MILLIS = 15_000;
 
   final List<SimConnection> connections = new ArrayList<>();
   final Deque<OrderResult> answers = new ArrayDeque<>();
@@ -247,6 +249,8 @@ final class SimClient extends Host {
       links.get(execute.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Dial dial) {
       dial(dial.dial(), dial.route());
+    } else if (action instanceof ElectionAction.KillScript kill) {
+      kill(kill.kill(), kill.route());
     } else if (action instanceof ElectionAction.Close close) {
       links.remove(close.link()).close();
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
@@ -299,6 +303,24 @@ final class SimClient extends Host {
     after(
         result.connected() || result.refused() ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
         () -> feed(new ElectionInput.Dialed(result)));
+  }
+
+  private void kill(CoreAction.KillScript kill, NodeAddress route) {
+    Consumer<String> result =
+        reply ->
+            feed(new ElectionInput.KillAnswered(new CoreInput.KillAnswered(kill.target(), reply)));
+    SimConnection connection = new SimConnection(world, this, route, sign -> result.accept(""));
+    world.log("%s sends a kill to %s", this, connection.node);
+    world.scripts.killSent(this, route);
+    connection.open(
+        () ->
+            connection.ask(
+                () -> connection.node.killScript(kill.function()),
+                reply -> {
+                  connection.closeAtClient(true);
+                  result.accept(reply);
+                }));
+    after(KILL_TIMEOUT_MILLIS, () -> connection.lose(CoreInput.LinkDown.Sign.NONE));
   }
 
   private void noteTerm(List<String> command) {

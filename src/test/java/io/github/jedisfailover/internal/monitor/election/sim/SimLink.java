@@ -11,8 +11,11 @@ import io.github.jedisfailover.internal.monitor.link.ElectionQueue;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +32,7 @@ final class SimLink {
   private final SimNode node;
   private final long link;
   private final Map<ElectionAction, Long> terms = new IdentityHashMap<>();
+  private final Set<Target> targets = new LinkedHashSet<>();
   private ElectionQueue queue = new ElectionQueue();
   private boolean busy = true;
   private long term;
@@ -109,7 +113,44 @@ final class SimLink {
     if (commands.stream().anyMatch(words -> words.contains(Register.SETTING))) {
       world.records.revealed(node);
     }
-    connection.reply(() -> finish(new ElectionInput.Replies(link, replies)));
+    connection.reply(
+        () -> {
+          for (Object reply : replies) {
+            if (!(reply instanceof ElectionInput.ErrorReply error)) {
+              world.scripts.received(connection, false);
+            } else if (error.message().startsWith("BUSY ")) {
+              world.scripts.received(connection, true);
+            }
+          }
+          if (replies.get(0) instanceof ElectionInput.ErrorReply error
+              && error.message().startsWith("BUSY ")) {
+            reportBusy(error.message());
+          }
+          finish(new ElectionInput.Replies(link, replies));
+        });
+  }
+
+  /** Any command that gets {@code BUSY} counts as a ping. */
+  private void reportBusy(String reply) {
+    world.scripts.received(connection, true);
+    targets.forEach(target -> client.feed(fromNode(new CoreInput.Pong(target, reply))));
+  }
+
+  /** Like {@link SimConnection#ask}, for a command that a script makes the node reject. */
+  private <T> void askUnlessBusy(Supplier<T> command, Consumer<T> then) {
+    connection.<Runnable>ask(
+        () -> {
+          if (node.script != null) {
+            String reply = node.script.busyReply();
+            return () -> {
+              reportBusy(reply);
+              client.after(0, this::next);
+            };
+          }
+          T result = command.get();
+          return () -> then.accept(result);
+        },
+        Runnable::run);
   }
 
   private static String name(List<String> words) {
@@ -118,7 +159,12 @@ final class SimLink {
 
   private void execute(CoreAction.ToLink action) {
     Target.Redis target = (Target.Redis) action.target();
-    if (action instanceof CoreAction.Ping) {
+    targets.add(target);
+    if (action instanceof CoreAction.KillScript kill) {
+      connection.ask(
+          () -> node.killScript(kill.function()),
+          reply -> finish(fromNode(new CoreInput.KillAnswered(target, reply))));
+    } else if (action instanceof CoreAction.Ping) {
       client.feed(fromNode(new CoreInput.PingSent(target)));
       ask(() -> new CoreInput.Pong(target, node.isLoading() ? "LOADING" : "PONG"));
     } else if (action instanceof CoreAction.AskInfo question) {
@@ -129,14 +175,14 @@ final class SimLink {
       ask(() -> new CoreInput.OrdersTried(target, Map.of()));
     } else {
       long leaderTerm = term;
-      connection.ask(() -> obey(action, leaderTerm), taken -> obeyed(action, taken));
+      askUnlessBusy(() -> obey(action, leaderTerm), taken -> obeyed(action, taken));
       world.trap.sent(connection, action.getClass().getSimpleName());
     }
   }
 
   private void ask(Supplier<CoreInput.FromLink> question) {
     long leaderTerm = term;
-    connection.ask(
+    askUnlessBusy(
         () -> {
           world.fence.look(node, leaderTerm);
           return question.get();
@@ -144,6 +190,9 @@ final class SimLink {
         answer -> {
           if (answer instanceof CoreInput.Pong) {
             world.hangs.answered(client, node);
+          }
+          if (answer instanceof CoreInput.Pong || answer instanceof CoreInput.InfoRead) {
+            world.scripts.received(connection, false);
           }
           finish(fromNode(answer));
         });
@@ -204,14 +253,14 @@ final class SimLink {
     Runnable readInfo = () -> ask(() -> new CoreInput.InfoRead(target, node.info()));
     long leaderTerm = term;
     if (order instanceof CoreAction.Detach && taken) {
-      connection.ask(
+      askUnlessBusy(
           node::info,
           info -> {
             client.feed(fromNode(new CoreInput.Detached(target, info)));
             finish(fromNode(new CoreInput.InfoRead(target, info)));
           });
     } else if (order instanceof CoreAction.StepDown && taken) {
-      connection.ask(
+      askUnlessBusy(
           () -> obey(new CoreAction.ResumeWrites(target), leaderTerm), any -> readInfo.run());
     } else if (order instanceof CoreAction.PauseWrites) {
       client.feed(fromNode(new CoreInput.WritesPaused(target, taken ? "" : "LOADING")));

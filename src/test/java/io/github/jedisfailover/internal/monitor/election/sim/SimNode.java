@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.core.sim.SimScript;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ final class SimNode extends Host {
 
   /** The value of {@link Register#SETTING}. */
   String setting;
+
+  /** {@code null} unless a script blocks the node. */
+  SimScript script;
 
   long writesPausedUntil;
   long loadingUntil;
@@ -98,6 +102,7 @@ final class SimNode extends Host {
   void crash(boolean notifies) {
     world.log("%s crashes", this);
     alive = false;
+    script = null;
     rewritingUntil = 0;
     world.records.crashed(this);
     noteForgotten();
@@ -230,6 +235,28 @@ final class SimNode extends Host {
     }
   }
 
+  /** The busy threshold is a sixth of {@code downAfter}, as with the defaults. */
+  void runScript(boolean function, boolean killable) {
+    script = new SimScript(clock.now, function, killable);
+    stoppedUntil = clock.now + world.downAfter / 6;
+    world.log("%s runs %s", this, script);
+  }
+
+  void endScript() {
+    world.log("the script on %s ends", this);
+    script = null;
+  }
+
+  /** Returns the reply to {@code SCRIPT KILL} or {@code FUNCTION KILL}. */
+  String killScript(boolean function) {
+    String reply = script == null ? SimScript.NOT_BUSY : script.replyToKill(function);
+    if (reply.equals(SimScript.OK)) {
+      world.count(Tally.KILLED_SCRIPTS, 1);
+      endScript();
+    }
+    return reply;
+  }
+
   boolean isMaster() {
     return replication.master == null;
   }
@@ -239,7 +266,7 @@ final class SimNode extends Host {
   }
 
   boolean isRunning() {
-    return alive && stoppedUntil <= clock.now && !isLoading();
+    return alive && stoppedUntil <= clock.now && !isLoading() && script == null;
   }
 
   boolean takesWrites() {

@@ -8,6 +8,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 /** Does the work of {@code ElectionSubscription}: keeps one client subscribed on one node. */
 final class SimSubscription {
   private static final long RETRY_MILLIS = 100;
+  private static final long REJECTED_MILLIS = 1_000;
 
   private final ElectionWorld world;
   private final SimClient client;
@@ -34,14 +35,29 @@ final class SimSubscription {
     next.open(
         () ->
             next.ask(
-                () -> next.channels = ElectionChannels.of(client.copies),
-                any -> {
+                () -> subscribe(next),
+                error -> {
+                  if (!error.isEmpty()) {
+                    next.closeAtClient(true);
+                    client.feed(new ElectionInput.Subscribed(node, error));
+                    client.after(REJECTED_MILLIS, this::connect);
+                    return;
+                  }
                   subscribed = true;
                   if (client.unreachableAfter > 0) {
                     next.keepAlive(0);
                   }
                   client.feed(new ElectionInput.Subscribed(node, ""));
                 }));
+  }
+
+  /** Runs at the node, and returns its error, if any. */
+  private String subscribe(SimConnection next) {
+    if (next.node.script != null) {
+      return next.node.script.busyReply();
+    }
+    next.channels = ElectionChannels.of(client.copies);
+    return "";
   }
 
   private void lost(CoreInput.LinkDown.Sign sign) {

@@ -22,6 +22,13 @@ enum Tally {
   /** Masters that a leader has given up after {@code hungAfter}. */
   HUNG_MASTERS,
   SHUTDOWN_SWITCHOVERS,
+  KILLED_SCRIPTS,
+  /** Kills that a client has sent while it did not lead. */
+  LEADERLESS_KILLS,
+  /** Scripts that left a healthy group without a majority. */
+  SCRIPTS_WITHOUT_MAJORITY,
+  /** Masters that were replaced because their script had written. */
+  SCRIPT_FAILOVERS,
   MEMBER_CHANGES,
   /** Member changes that left fewer members. */
   MEMBER_DROPS,

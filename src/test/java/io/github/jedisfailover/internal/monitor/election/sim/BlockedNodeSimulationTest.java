@@ -1,0 +1,118 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** Directed cases of scripts. {@link ScriptCheck} examines each kill in them. */
+class BlockedNodeSimulationTest {
+  private static final int DOWN_AFTER = 30_000;
+  private static final Setup DEFAULTS = new Setup(3, 0, DOWN_AFTER, 1, 1, true, true, "");
+
+  @Test
+  void aLeaderThatResignsKeepsItsCount() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          scene.startLeader();
+          blockTwo(scene, true);
+          scene.clock.run(DOWN_AFTER - 100);
+          assertThat(scene.world.count(Tally.KILLED_SCRIPTS)).isZero();
+          scene.clock.run(4_000);
+          assertThat(scene.node(0).script).isNull();
+          assertThat(scene.story()).contains("no leader watches that node. Sending SCRIPT KILL");
+          scene.node(1).endScript();
+        });
+  }
+
+  @Test
+  void anUnkillableScriptGetsOneKillInEachDownAfterAndOneWarning() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          scene.startLeader();
+          blockTwo(scene, false);
+          scene.clock.run(7 * DOWN_AFTER / 2);
+          assertThat(scene.world.count(Tally.LEADERLESS_KILLS)).isEqualTo(2 * 3);
+          assertThat(scene.story())
+              .containsOnlyOnce("A script has blocked 10.0.0.1:6379")
+              .containsOnlyOnce("Cannot kill the script on 10.0.0.1:6379");
+          endBoth(scene);
+        });
+  }
+
+  @Test
+  void aPausedClientDoesNotKillALaterScript() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          SimClient client = scene.startLeader();
+          blockTwo(scene, true);
+          scene.clock.run(DOWN_AFTER - 500);
+          scene.stop(client);
+          endBoth(scene);
+          scene.clock.run(1_000);
+          blockTwo(scene, true);
+          scene.clock.run(6_000);
+          client.mend();
+          scene.clock.run(DOWN_AFTER / 2);
+          assertThat(scene.world.count(Tally.KILLED_SCRIPTS)).isZero();
+          endBoth(scene);
+        });
+  }
+
+  @Test
+  void aClientThatNeverLeadsDoesNotKill() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          SimClient leader = scene.startLeader();
+          scene.world.mayLead = false;
+          scene.startClient();
+          scene.world.mayLead = true;
+          scene.clock.run(2_000);
+          leader.crash(true);
+          blockTwo(scene, true);
+          scene.clock.run(2 * DOWN_AFTER);
+          assertThat(scene.world.count(Tally.KILLED_SCRIPTS)).isZero();
+          endBoth(scene);
+          scene.startClient();
+        });
+  }
+
+  /** Each heartbeat gets {@code BUSY}, which postpones the next ping. */
+  @Test
+  void theLeaderKillsAReplicasScriptThatRepliesBusyAtOnce() {
+    Scene.play(
+        3,
+        scene -> {
+          scene.startLeader();
+          scene.node(1).runScript(false, true);
+          scene.node(1).mend();
+          scene.await("the script is killed", () -> scene.node(1).script == null);
+        });
+  }
+
+  @Test
+  void aNewLeaderKillsAScriptBehindAForwardedPort() {
+    Scene.play(
+        3,
+        scene -> {
+          scene.startLeader().crash(true);
+          scene.node(1).runScript(true, true);
+          scene.world.tunnels = Tunnels.PUBLISHED_PORTS;
+          scene.startClient();
+          scene.await("the script is killed", () -> scene.node(1).script == null);
+        });
+  }
+
+  private static void blockTwo(Scene scene, boolean killable) {
+    scene.node(0).runScript(false, killable);
+    scene.node(1).runScript(true, killable);
+  }
+
+  private static void endBoth(Scene scene) {
+    scene.node(0).endScript();
+    scene.node(1).endScript();
+  }
+}
