@@ -84,12 +84,13 @@ final class Ending {
     for (int waited = 0;
         waited < limit + (leadersMayStand > 0 ? YIELD_MILLIS : 0) && asked < patience;
         waited += LOOK_MILLIS) {
+      boolean wasPaused = isPaused(); // The command below can take effect before the next look.
       resumeIfPaused(waited);
       world.clock.run(LOOK_MILLIS);
       if (problem().isEmpty()) {
         return true;
       }
-      if (world.records.committed != null && world.records.committed.paused()) {
+      if (wasPaused || isPaused()) {
         leadersMayStand = waited + YIELD_MILLIS;
       }
       boolean counts = waited >= leadersMayStand && asksForOperator.getAsBoolean();
@@ -98,9 +99,12 @@ final class Ending {
     return false;
   }
 
+  private boolean isPaused() {
+    return world.records.committed != null && world.records.committed.paused();
+  }
+
   private void resumeIfPaused(int waited) {
-    ElectionRecord record = world.records.committed;
-    if (waited % (stretch * RESUME_MILLIS) == 0 && record != null && record.paused()) {
+    if (waited % (stretch * RESUME_MILLIS) == 0 && isPaused()) {
       SimClient client = world.clock.anyOf(world.clients);
       world.log("%s is asked to resume failovers", client);
       client.feed(new ElectionInput.Operator(-world.clock.now - 2, new Order.Pause(false)));
