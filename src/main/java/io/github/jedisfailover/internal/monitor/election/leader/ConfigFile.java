@@ -11,8 +11,11 @@ import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule.Permission;
+import io.github.jedisfailover.internal.monitor.election.register.SaveProof;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +37,24 @@ final class ConfigFile {
 
   private boolean lastWriteSaved;
 
+  /** Covers {@link #held}; {@code null} unless the file is known to be current. */
+  private @Nullable SaveProof proof;
+
+  /** Counts the events that may change the file. Only the last one can yield a proof. */
+  private long fileChanges;
+
+  private int unansweredRewrites;
+
+  /** Whether the last role that was sent to the node is that of a replica. */
+  private boolean demoted;
+
   ConfigFile(Context context, NodeChannel channel, NodeReport node) {
     this.context = context;
     this.channel = channel;
     info = node.info();
     history = context.saveHistory(node.runId());
     held = node.register();
+    proof = SaveProof.heldBy(node).orElse(null);
     if (held.isMarkedSaved()) {
       history.noteRewritable();
       handled = node.isValid() ? Content.of(held) : null;
@@ -51,6 +66,24 @@ final class ConfigFile {
   /** The setting was replaced without {@link #store}. */
   void overwritten(Register found) {
     held = found;
+    withdrawProof();
+  }
+
+  /**
+   * Adds the proof to the register that is stored next. A proof that does not cover that register,
+   * or for which the node has no room, is given up.
+   */
+  Register withProof(Register next, Predicate<Register> fits) {
+    if (proof != null && proof.covers(next) && fits.test(next.withProof(proof))) {
+      return next.withProof(proof);
+    }
+    proof = null;
+    return next;
+  }
+
+  /** Whether the register lacks the proof of the last rewrite, or has that of an earlier one. */
+  boolean hasOutdatedProof() {
+    return unansweredRewrites == 0 && !held.proof().equals(proof == null ? "" : proof.digest());
   }
 
   /**
@@ -69,14 +102,18 @@ final class ConfigFile {
     if (saves) {
       noteAttempt();
     }
+    List<List<String>> commands = new ArrayList<>(List.of(set));
+    commands.addAll(saves ? rewriteCommands() : List.of());
+    long change = fileChanges;
     channel.send(
-        saves ? List.of(set, REWRITE) : List.of(set),
+        commands,
         replies -> {
+          unansweredRewrites -= saves ? 1 : 0;
           String error = NodeChannel.error(replies.subList(0, 1));
           if (!error.isEmpty()) {
             held = before;
           } else if (saves) {
-            noteReply(replies);
+            noteReplies(change, replies.subList(1, replies.size()));
           }
           callback.accept(error);
         });
@@ -85,7 +122,24 @@ final class ConfigFile {
   /** Saves a changed role with the register, whatever the operator's words say. */
   void rewrite() {
     noteAttempt();
-    channel.send(List.of(REWRITE), this::noteReply);
+    long change = fileChanges;
+    channel.send(
+        rewriteCommands(),
+        replies -> {
+          unansweredRewrites--;
+          noteReplies(change, replies);
+        });
+  }
+
+  private List<List<String>> rewriteCommands() {
+    List<List<String>> commands = new ArrayList<>(List.of(REWRITE));
+    commands.addAll(SaveProof.isNeeded(held) ? SaveProof.QUERIES : List.of());
+    return commands;
+  }
+
+  /** A demotion includes a rewrite whose result is not reported, so it yields no proof. */
+  void noteRoleSent(boolean master) {
+    demoted = !master;
   }
 
   /** Like {@link #rewrite()}, unless the last write has included a rewrite. */
@@ -97,8 +151,7 @@ final class ConfigFile {
 
   /**
    * Saves changed labels, and retries a rewrite that has failed or got no reply. With {@link
-   * Permission#ALLOWED} it also saves after a takeover, because earlier releases save fewer
-   * commits.
+   * Permission#ALLOWED} it also saves after a takeover, unless the node holds a {@link SaveProof}.
    */
   void maintain() {
     if (permission() == Permission.FORBIDDEN) {
@@ -107,10 +160,13 @@ final class ConfigFile {
     Content content = Content.of(held);
     boolean changed =
         !history.hasAttempted(content)
-            && (permission() == Permission.ALLOWED || !content.equals(handled));
+            && (permission() == Permission.ALLOWED ? proof == null : !content.equals(handled));
     boolean retries =
         history.mayRetry(context.now()) && (history.hasFailed() || !held.isMarkedSaved());
-    if (retries || changed && (permission() == Permission.ALLOWED || isRewritable())) {
+    if (demoted && proof != null && proof.master()) {
+      demoted = false;
+      rewrite(); // The next deployment would otherwise stall a replica that serves reads by then.
+    } else if (retries || changed && (permission() == Permission.ALLOWED || isRewritable())) {
       rewrite();
     } else if (changed) {
       handled = content;
@@ -139,11 +195,29 @@ final class ConfigFile {
 
   private void noteAttempt() {
     handled = null;
+    withdrawProof();
+    unansweredRewrites++;
     history.noteAttempt(Content.of(held), context.now());
   }
 
-  private void noteReply(List<Object> replies) {
-    String error = NodeChannel.error(replies);
+  private void withdrawProof() {
+    proof = null;
+    fileChanges++;
+  }
+
+  /** Takes the replies to {@link #rewriteCommands()}. */
+  private void noteReplies(long change, List<Object> replies) {
+    String error = NodeChannel.error(replies.subList(0, 1));
+    if (error.isEmpty() && change == fileChanges) {
+      proof =
+          SaveProof.ofRewrite(info.runId(), replies.subList(1, replies.size()))
+              .filter(saved -> saved.covers(held))
+              .orElse(null);
+    }
+    noteResult(error);
+  }
+
+  private void noteResult(String error) {
     boolean hasNoFile = error.contains("without a config file");
     if (error.isEmpty() || hasNoFile) {
       history.stopRetrying();

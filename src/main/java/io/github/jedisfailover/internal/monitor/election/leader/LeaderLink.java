@@ -71,6 +71,7 @@ final class LeaderLink {
   private int failures;
   private long stored = -1;
   private String written = "";
+  private String writtenHistory = "";
 
   /** The entries in the last write; {@code null} if the node does not have that write. */
   private @Nullable List<LabelledNode> writtenLabels;
@@ -211,15 +212,34 @@ final class LeaderLink {
     if (hasStored(record) || !context.isDue(writeAt)) {
       return;
     }
+    send(record, history, writtenLabels != null && !writtenLabels.equals(record.labels()));
+    if (saves) {
+      rewriteAt = Long.MAX_VALUE;
+      seizure().file().saveLastWrite();
+    }
+  }
+
+  /** Writes the record that the node already has again, if its proof of a rewrite has changed. */
+  void updateProof(ElectionRecord committed) {
+    if (seizure().file().hasOutdatedProof() && context.isDue(writeAt)) {
+      send(committed, writtenHistory, true);
+    }
+  }
+
+  /**
+   * @param rereads whether the write is not urgent, and must not erase words that were added since
+   *     the last check
+   */
+  private void send(ElectionRecord record, String history, boolean rereads) {
     writeAt = Long.MAX_VALUE;
-    if (writtenLabels != null && !writtenLabels.equals(record.labels())) {
-      // Labels are not urgent, and must not erase words that were added since the last check.
+    if (rereads) {
       Consumer<Object> comparison = comparison();
       seizure()
           .channel
           .send(List.of(NodeReport.READ), replies -> comparison.accept(replies.get(0)));
     }
     writtenLabels = record.labels();
+    writtenHistory = history;
     int known = changes;
     written =
         seizure()
@@ -235,10 +255,6 @@ final class LeaderLink {
                   problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
                   writeAt = context.now() + (error.isEmpty() ? 0 : RETRY_MILLIS);
                 });
-    if (saves) {
-      rewriteAt = Long.MAX_VALUE;
-      seizure().file().saveLastWrite();
-    }
   }
 
   /** Saves the role of a promoted node that stores no register, unless that has been done. */
@@ -266,6 +282,10 @@ final class LeaderLink {
     seizure().channel.execute(action);
     if (action instanceof CoreAction.MakeMaster) {
       rewriteAt = context.now() + REWRITE_DELAY_MILLIS;
+      seizure().file().noteRoleSent(true);
+    } else if (action instanceof CoreAction.MakeReplicaOf
+        || action instanceof CoreAction.StepDown) {
+      seizure().file().noteRoleSent(false);
     } else if (action instanceof CoreAction.Follow follow
         && !follow.master().equals(CoreAction.Detach.NOBODY)) {
       rewrite(); // A node that started without a role may have no election state in its file.

@@ -118,6 +118,7 @@ final class NodeLabels {
     for (LeaderLink link : accepted(committed)) {
       if (link.hasStored(committed)) {
         link.seizure().file().maintain();
+        link.updateProof(committed);
       }
     }
   }

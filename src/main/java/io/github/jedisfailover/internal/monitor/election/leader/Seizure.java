@@ -223,6 +223,7 @@ final class Seizure {
     }
     Register whole = history == null ? register : register.withHistory(history);
     register = !report().info().isRedis6() && fits(whole) ? whole : register.withHistory("");
+    register = file().withProof(register, this::fits);
     String value = register.text();
     context
         .routes()

@@ -21,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class RecordText {
-  /** Several groups in one JVM must not keep evicting each other's records. */
-  private static final int CACHE_SLOTS = 32;
+  /**
+   * Several groups in one JVM must not keep evicting each other's records. With a {@link
+   * SaveProof}, each node has its own word.
+   */
+  private static final int CACHE_SLOTS = 128;
+
+  private static final String PROOF = "rewritten";
 
   /**
    * Each node and each heartbeat carries the same record, which changes seldom. The entries are
@@ -32,7 +37,10 @@ final class RecordText {
 
   private static final @Nullable Encoded[] DECODED = new Encoded[CACHE_SLOTS];
 
-  private record Encoded(ElectionRecord record, String word) {}
+  /**
+   * @param proof the digest of a {@link SaveProof}; empty if the word has none
+   */
+  record Encoded(ElectionRecord record, String proof, String word) {}
 
   private RecordText() {}
 
@@ -40,13 +48,17 @@ final class RecordText {
     int slot = Math.floorMod(System.identityHashCode(record), CACHE_SLOTS);
     Encoded last = ENCODED[slot];
     if (last == null || last.record() != record) {
-      last = new Encoded(record, write(record));
+      last = new Encoded(record, "", write(record, ""));
       ENCODED[slot] = last;
     }
     return last.word();
   }
 
-  private static String write(ElectionRecord record) {
+  static String encode(ElectionRecord record, String proof) {
+    return proof.isEmpty() ? encode(record) : write(record, proof);
+  }
+
+  private static String write(ElectionRecord record, String proof) {
     PersistentState.Group g = record.group();
     List<String> lines = new ArrayList<>();
     lines.add("group " + g.name() + " " + record.groupId());
@@ -72,6 +84,9 @@ final class RecordText {
     if (record.paused()) {
       lines.add("paused");
     }
+    if (!proof.isEmpty()) {
+      lines.add(PROOF + " " + proof);
+    }
     return PackedText.pack(String.join("\n", lines));
   }
 
@@ -83,17 +98,22 @@ final class RecordText {
    * @throws IllegalArgumentException if the word is not a record
    */
   static ElectionRecord decode(String word) {
+    return decodeWithProof(word).record();
+  }
+
+  static Encoded decodeWithProof(String word) {
     int slot = Math.floorMod(word.hashCode(), CACHE_SLOTS);
     Encoded last = DECODED[slot];
     if (last == null || !last.word().equals(word)) {
-      last = new Encoded(read(word), word);
+      Lines lines = new Lines(PackedText.unpack(word));
+      List<String> proof = lines.words(PROOF);
+      last = new Encoded(read(lines), proof.isEmpty() ? "" : proof.get(0), word);
       DECODED[slot] = last;
     }
-    return last.record();
+    return last;
   }
 
-  private static ElectionRecord read(String word) {
-    Lines lines = new Lines(PackedText.unpack(word));
+  private static ElectionRecord read(Lines lines) {
     NodeAddress master = NodeAddress.parse(lines.word("master", 0));
     Members members =
         new Members(Set.copyOf(lines.addresses("members")), Set.copyOf(lines.addresses("next")));

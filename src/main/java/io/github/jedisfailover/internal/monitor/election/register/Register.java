@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientId the connection that wrote it
  * @param promised the highest term that a leader or candidate has written
  * @param record {@code null} if there is none, or if it cannot be read
+ * @param proof the digest of a {@link SaveProof}; empty if there is none
  */
 @NullMarked
 public record Register(
@@ -30,7 +31,8 @@ public record Register(
     String runId,
     long clientId,
     long promised,
-    @Nullable ElectionRecord record) {
+    @Nullable ElectionRecord record,
+    String proof) {
 
   public static final String SETTING = "ignore-warnings";
 
@@ -64,6 +66,17 @@ public record Register(
     OTHER_FORMAT
   }
 
+  /** A register without a proof. */
+  public Register(
+      Kind kind,
+      String operatorWords,
+      String runId,
+      long clientId,
+      long promised,
+      @Nullable ElectionRecord record) {
+    this(kind, operatorWords, runId, clientId, promised, record, "");
+  }
+
   /** Never fails. */
   public static Register parse(String value) {
     Map<Boolean, List<String>> words =
@@ -84,16 +97,20 @@ public record Register(
       return without(Kind.OTHER_FORMAT, others);
     }
     String[] fields = word.substring(FORMAT.length()).split(":");
+    if (fields.length != 5) {
+      return without(Kind.DAMAGED, others);
+    }
     try {
-      return fields.length != 5
-          ? without(Kind.DAMAGED, others)
-          : new Register(
-              Kind.READABLE,
-              others,
-              fields[0],
-              RecordText.number(fields[1]),
-              RecordText.number(fields[2]),
-              NONE.equals(fields[3]) ? null : RecordText.decode(fields[3]));
+      RecordText.Encoded stored =
+          NONE.equals(fields[3]) ? null : RecordText.decodeWithProof(fields[3]);
+      return new Register(
+          Kind.READABLE,
+          others,
+          fields[0],
+          RecordText.number(fields[1]),
+          RecordText.number(fields[2]),
+          stored == null ? null : stored.record(),
+          stored == null ? "" : stored.proof());
     } catch (IllegalArgumentException e) {
       return without(Kind.DAMAGED, others);
     }
@@ -127,7 +144,7 @@ public record Register(
     if (record != null && !nodeId.isEmpty()) {
       words.add(LABEL + record.groupId() + "/" + nodeId);
     }
-    return new Register(kind, String.join(" ", words), runId, clientId, promised, record);
+    return new Register(kind, String.join(" ", words), runId, clientId, promised, record, proof);
   }
 
   /** The history counts only beside a record of its group, like a label. */
@@ -150,7 +167,11 @@ public record Register(
     if (!text.isEmpty()) {
       words.add(HISTORY + text);
     }
-    return new Register(kind, String.join(" ", words), runId, clientId, promised, record);
+    return new Register(kind, String.join(" ", words), runId, clientId, promised, record, proof);
+  }
+
+  public Register withProof(SaveProof saved) {
+    return new Register(kind, operatorWords, runId, clientId, promised, record, saved.digest());
   }
 
   /** Whether the leaders have this node save each change of its {@link DecisiveState}. */
@@ -174,7 +195,9 @@ public record Register(
             + ":"
             + promised
             + ":"
-            + (record == null ? NONE : PackedText.withoutChecksum(RecordText.encode(record)));
+            + (record == null
+                ? NONE
+                : PackedText.withoutChecksum(RecordText.encode(record, proof)));
     String label = label();
     String words = label.isEmpty() ? operatorWords : withLabel("").operatorWords();
     return (words.isEmpty() ? "" : words + " ")
