@@ -97,6 +97,8 @@ final class RunIdGate {
       refusing = report; // A report that has arrived meanwhile keeps the gate open.
     }
     throw new JedisConnectionException(
-        "The master has restarted, and the monitors have not checked it for data loss yet");
+        report.held() // The monitors also withhold a master that they cannot reach.
+            ? "The monitors have not confirmed the master yet. It is down, or they are still checking it"
+            : "The master has restarted, and the monitors have not checked it for data loss yet");
   }
 }

@@ -127,6 +127,18 @@ class RunIdGateTest {
     assertThat(asked).hasValue(1);
   }
 
+  @Test
+  void onlyAnotherRunIdIsReportedAsARestart() {
+    pools.use(MasterProcess.HELD);
+    assertThatThrownBy(master::borrow)
+        .rootCause()
+        .hasMessageContaining("have not confirmed")
+        .hasMessageNotContaining("restarted");
+
+    pools.use(MasterProcess.of("former"));
+    assertThatThrownBy(master::borrow).rootCause().hasMessageContaining("has restarted");
+  }
+
   /** The new master's run ID is announced before the former master's pool is retired. */
   @Test
   void aRunIdMismatchAtTheFormerMasterDoesNotBlockTheNewMaster() {
