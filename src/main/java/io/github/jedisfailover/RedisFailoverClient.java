@@ -133,7 +133,8 @@ public class RedisFailoverClient extends RoutedJedis {
    * and three quarters of {@code downAfter}, until the replica has all of them; then the two change
    * roles. Calls of this client that wait meanwhile go to the new master; a script that writes may
    * end as {@code OutcomeUnknownException}. If the replica does not catch up in time nothing is
-   * changed and the old master takes writes again.
+   * changed and the old master takes writes again. If the master fails meanwhile, the exception
+   * says so, and the master is replaced as after any other failure.
    *
    * <p>Needs a healthy master of Redis 6.2 or later whose user may run {@code CLIENT PAUSE}, and a
    * majority of the voters or, with node election, of the nodes. Blocks for at most 30 s.

@@ -35,7 +35,9 @@ public final class FailoverEnd {
   public static void answer(CoreState s, Group g, NodeAddress master, String why) {
     boolean done =
         g.failover().wanted.map(master::equals).orElse(!master.equals(g.master().address()));
-    OrderResult result = done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + why);
+    String reason = master.equals(g.master().address()) ? AbortedSwitchover.reason(s, g, why) : why;
+    OrderResult result =
+        done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + reason);
     g.failover().takeTicket().ifPresent(t -> s.act(new CoreAction.AnswerOperator(t, result)));
   }
 }

@@ -159,6 +159,34 @@ class HandoverTest {
   }
 
   @Test
+  void namesAMasterThatHasExitedInThePause() {
+    s.offsets.put(MASTER, 2_000L);
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.silent.add(MASTER);
+    s.give(
+        new CoreInput.LinkDown(redis(MASTER), "Connection reset", CoreInput.LinkDown.Sign.CLOSED));
+    s.run(1_000);
+    assertThat(answers())
+        .singleElement()
+        .asString()
+        .contains("ABORTED " + GIVEN_UP, MASTER + " does not answer");
+  }
+
+  @Test
+  void namesAMasterThatNeverAnswersThePause() {
+    s.pauseRefusal = null;
+    switchover(REPLICA_1);
+    vote();
+    s.run(1_000);
+    assertThat(answers())
+        .singleElement()
+        .asString()
+        .contains("ABORTED " + GIVEN_UP, MASTER + " does not answer");
+  }
+
+  @Test
   void takesThePromotionBackWhenItIsSeenAfterThePause() {
     switchover(REPLICA_1);
     vote();
