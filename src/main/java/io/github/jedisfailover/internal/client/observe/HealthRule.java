@@ -180,6 +180,17 @@ final class HealthRule {
               + checked.rejection()
               + ".");
     }
+    if (checked.demoted()) {
+      down.add(
+          "Master %s rejects every write (READONLY), because it is a replica of %s. If that is not intended, and no other node has become the master, run REPLICAOF NO ONE on it."
+              .formatted(
+                  master,
+                  checked
+                      .replication()
+                      .masterAddress()
+                      .map(NodeAddress::toString)
+                      .orElse("another server")));
+    }
     if (checked.paused()) {
       degraded.add(
           "Master %s answers PING, but this client's writes have only timed out for at least %d s. %s"

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.observe;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.limits.TimeLimits;
 import io.github.jedisfailover.internal.discovery.LateLogin;
+import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +36,7 @@ final class MasterCheck implements AutoCloseable {
   private final JedisClientConfig config;
   private final BriefTalks talks;
   private final WriteCheck writes = new WriteCheck();
+  private final DemotionCheck demotion;
 
   /**
    * The outcome of a check.
@@ -43,28 +46,49 @@ final class MasterCheck implements AutoCloseable {
    * @param writeErrors the errors with which the master rejects writes
    * @param replication the master's {@code INFO}, which has no fields if it is unknown
    * @param paused whether {@link PauseCheck} has found that the master holds back writes
+   * @param demoted whether the master is a replica, and {@link DemotionRule} calls that an outage
    */
   record Result(
       String rejection,
       boolean connected,
       Set<ServerError> writeErrors,
       NodeInfo replication,
-      boolean paused) {
+      boolean paused,
+      boolean demoted) {
     static final Result UNKNOWN = new Result("", true, Set.of(), NodeInfo.NONE, false);
 
+    Result(
+        String rejection,
+        boolean connected,
+        Set<ServerError> writeErrors,
+        NodeInfo replication,
+        boolean paused) {
+      this(rejection, connected, writeErrors, replication, paused, false);
+    }
+
     Result withoutPause() {
-      return new Result(rejection, connected, writeErrors, replication, false);
+      return new Result(rejection, connected, writeErrors, replication, false, demoted);
+    }
+
+    Result asDemoted() {
+      return new Result(rejection, connected, writeErrors, replication, paused, true);
     }
   }
 
-  MasterCheck(JedisClientConfig connections) {
+  MasterCheck(JedisClientConfig connections, MonotonicClock clock) {
     config =
         DefaultJedisClientConfig.builder().from(connections).timeoutMillis(TIMEOUT_MILLIS).build();
     talks = new BriefTalks(config);
+    demotion = new DemotionCheck(talks, clock);
   }
 
   /** Returns empty if the master is busy or hangs, which the monitors judge. */
-  Optional<Result> run(NodePool master) {
+  Optional<Result> run(NodePool master, TopologySnapshot topology) {
+    return test(master)
+        .map(r -> demotion.isOutage(master, r.replication(), topology) ? r.asDemoted() : r);
+  }
+
+  private Optional<Result> test(NodePool master) {
     for (int attempt = 1; ; attempt++) {
       try {
         return Optional.of(talks.askAgainIfDropped(master.address(), c -> examine(master, c, "")));

@@ -27,7 +27,7 @@ final class MasterChecks {
 
   private record Run(
       long generation,
-      TopologySnapshot.Version topology,
+      TopologySnapshot topology,
       long startedAt,
       CountDownLatch done,
       AtomicReference<MasterCheck.Result> result) {}
@@ -38,9 +38,11 @@ final class MasterChecks {
     this.clock = clock;
   }
 
-  MasterCheck.Result result(NodePool master, TopologySnapshot.Version topology) {
+  MasterCheck.Result result(NodePool master, TopologySnapshot topology) {
     Run last = latest.get();
-    if (last == null || last.generation() < master.generation() || isOutdated(last, topology)) {
+    if (last == null
+        || last.generation() < master.generation()
+        || isOutdated(last, topology.version())) {
       Run next =
           new Run(
               master.generation(),
@@ -63,7 +65,8 @@ final class MasterChecks {
 
   private boolean isOutdated(Run run, TopologySnapshot.Version topology) {
     return run.done().getCount() == 0
-        && (clock.nanos() - run.startedAt() >= INTERVAL_NANOS || !run.topology().equals(topology));
+        && (clock.nanos() - run.startedAt() >= INTERVAL_NANOS
+            || !run.topology().version().equals(topology));
   }
 
   private static MasterCheck.Result resultOf(@Nullable Run run, NodePool master) {
@@ -80,7 +83,11 @@ final class MasterChecks {
           "health",
           () -> {
             try {
-              run.result().set(check.run(master).orElseGet(resultOf(run, master)::withoutPause));
+              run.result()
+                  .set(
+                      check
+                          .run(master, run.topology())
+                          .orElseGet(resultOf(run, master)::withoutPause));
             } finally {
               run.done().countDown();
             }

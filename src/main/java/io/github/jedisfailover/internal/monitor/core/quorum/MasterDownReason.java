@@ -44,6 +44,8 @@ public final class MasterDownReason {
       why = "is being checked for data loss";
     } else if (m.sDown() && !m.link.takesWrites()) {
       why = "cannot save its data and rejects writes";
+    } else if (m.sDown() && isDemotedWithoutSuccessor(g)) {
+      why = "has been made a replica";
     }
     if (g.term().isObjectivelyDown() && !s.elected) {
       long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
@@ -61,6 +63,14 @@ public final class MasterDownReason {
       case LOST_WITH_COPIES -> isUnaccepted(g) ? MAY_LACK_WRITES : "";
       default -> "";
     };
+  }
+
+  private static boolean isDemotedWithoutSuccessor(Group g) {
+    return g.master().hasFreshInfo()
+        && !g.master().reportsMaster()
+        && g.failover().handover() == null
+        && !g.promotionSeen()
+        && g.replicas.values().stream().noneMatch(WatchedNode::reportsMaster);
   }
 
   /** After a promotion the record names the successor, which says nothing about this process. */

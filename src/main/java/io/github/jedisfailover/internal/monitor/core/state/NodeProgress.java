@@ -21,6 +21,7 @@ public final class NodeProgress {
   private long downSince = NEVER;
   private long masterAsked = -1;
   private boolean leftAlone;
+  private boolean demotionReported;
 
   /**
    * @param master the role that the configuration gives it
@@ -50,6 +51,14 @@ public final class NodeProgress {
     master = false;
     roleSince = now;
     upstreamSince = now;
+    demotionReported = false;
+  }
+
+  /** Returns true once after each change to the role of a replica. */
+  public boolean reportDemotion() {
+    boolean first = !demotionReported;
+    demotionReported = true;
+    return first;
   }
 
   @Nullable NodeAddress upstream() {
