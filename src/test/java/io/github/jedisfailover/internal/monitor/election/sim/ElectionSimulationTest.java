@@ -256,14 +256,6 @@ class ElectionSimulationTest {
         });
   }
 
-  /** In this run, a former leader returns after its successor has seen a rewrite fail. */
-  @Test
-  void anEarlierSuccessDoesNotMarkAFailingNodeAsSaved() {
-    RandomRun run = Kind.RESTARTS.run(3_955, null);
-    run.play();
-    assertThat(run.world().count(Tally.FAILED_REWRITES)).isPositive();
-  }
-
   /** In this run, a rival closes the leader's connection to the moved master before it is read. */
   @Test
   void theNodeAtAMovedMastersAddressIsNotPromotedWhileTheLeaderReconnects() {

@@ -56,6 +56,35 @@ class RewriteRetrySimulationTest {
         });
   }
 
+  /** A former leader returns after its successor has seen a rewrite fail. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", SimConfigFile.ALLOWS})
+  void anEarlierSuccessDoesNotMarkAFailingNodeAsSaved(String words) {
+    RestartScene.play(
+        3,
+        0,
+        world -> world.nodes.forEach(node -> node.declare(words)),
+        s -> {
+          SimClient former = s.client;
+          s.addClient();
+          s.clock.run(2_000);
+          s.third.file.failsUntil = Long.MAX_VALUE;
+          s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(true)));
+          s.scene.await("it is answered", () -> !s.client.answers.isEmpty());
+          s.scene.await("the mark is withdrawn", () -> !isMarkedSaved(s.third));
+          assertThat(former.status.leads()).isFalse();
+          s.client.crash(true);
+
+          for (int millis = 0; millis < 10_000; millis++) {
+            s.clock.run(1);
+            assertThat(isMarkedSaved(s.third)).isFalse();
+          }
+          assertThat(former.status.leads()).isTrue();
+          s.third.file.failsUntil = 0;
+          former.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
+        });
+  }
+
   private static void orderAndExit(RestartScene s, Order order) {
     s.client.feed(new ElectionInput.Operator(s.clock.now, order));
     s.scene.await("it is answered", () -> !s.client.answers.isEmpty());
