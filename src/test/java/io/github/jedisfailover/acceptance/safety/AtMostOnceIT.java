@@ -34,7 +34,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -191,8 +193,9 @@ class AtMostOnceIT {
     try (RedisFailoverClient own = stage.client();
         RedisFailover failover =
             RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
-      FaultStage.warmUp(own, 1); // A new connection would detect the demotion.
       AbstractPipeline pipeline = (genuine ? failover.redisClient() : own).pipelined();
+      pipeline.sendCommand(new CommandArguments(Command.PING));
+      pipeline.sync(); // A new connection would detect the demotion.
       stage.one.promote();
       stage.master.replicaOf(stage.one);
       pipeline.set("order", "paid");
