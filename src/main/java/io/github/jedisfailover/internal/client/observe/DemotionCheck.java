@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client.observe;
 
+import static java.util.Collections.disjoint;
+
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
@@ -8,6 +10,8 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -44,9 +48,25 @@ final class DemotionCheck {
     }
     boolean hasSuccessor =
         topology.replicas().stream().anyMatch(node -> node.reachable() && isMaster(node.address()));
-    List<NodeAddress> others = topology.replicas().stream().map(NodeView::address).toList();
+    boolean followsMember = info.masterAddress().filter(to -> isMember(to, topology)).isPresent();
     return DemotionRule.isOutage(
-        info, others, hasSuccessor, Duration.ofNanos(clock.nanos() - since.nanos()));
+        info, followsMember, hasSuccessor, Duration.ofNanos(clock.nanos() - since.nanos()));
+  }
+
+  /** An operator may use a name for a node that the group knows by its IP address. */
+  private static boolean isMember(NodeAddress upstream, TopologySnapshot topology) {
+    return topology.replicas().stream()
+        .map(NodeView::address)
+        .filter(node -> node.port() == upstream.port())
+        .anyMatch(node -> node.equals(upstream) || !disjoint(resolve(node), resolve(upstream)));
+  }
+
+  private static List<InetAddress> resolve(NodeAddress node) {
+    try {
+      return List.of(InetAddress.getAllByName(node.host()));
+    } catch (UnknownHostException e) {
+      return List.of();
+    }
   }
 
   private boolean isMaster(NodeAddress node) {

@@ -1,9 +1,7 @@
 package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
-import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,19 +26,18 @@ final class DemotionRule {
   }
 
   /**
-   * @param others the other nodes of the group
-   * @param hasSuccessor whether one of them is a master
+   * @param followsMember whether the master replicates from another node of the group
+   * @param hasSuccessor whether another node of the group is a master
    * @param seenFor the time since this client first saw that role
    */
   static boolean isOutage(
-      NodeInfo master, List<NodeAddress> others, boolean hasSuccessor, Duration seenFor) {
+      NodeInfo master, boolean followsMember, boolean hasSuccessor, Duration seenFor) {
     if (!rejectsWrites(master)) {
       return false;
     }
     if (hasSuccessor || master.inFailover()) {
       return seenFor.compareTo(WITH_SUCCESSOR) >= 0;
     }
-    return master.masterAddress().filter(others::contains).isEmpty()
-        || seenFor.compareTo(BEFORE_PROMOTION) >= 0;
+    return !followsMember || seenFor.compareTo(BEFORE_PROMOTION) >= 0;
   }
 }

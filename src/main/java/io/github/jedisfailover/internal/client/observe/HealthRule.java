@@ -182,7 +182,7 @@ final class HealthRule {
     }
     if (checked.demoted()) {
       down.add(
-          "Master %s rejects every write (READONLY), because it is a replica of %s. If that is not intended, and no other node has become the master, run REPLICAOF NO ONE on it."
+          "Master %s rejects every write (READONLY), because it is a replica of %s. It has restarted as a replica, or was made one by hand. Do not promote it before you have compared its data with that of the other nodes."
               .formatted(
                   master,
                   checked

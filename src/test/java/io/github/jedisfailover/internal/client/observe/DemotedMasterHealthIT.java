@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
@@ -61,6 +62,20 @@ class DemotedMasterHealthIT {
       stage.group().master().replicaOf(source);
 
       await().until(() -> !log.with(SEEN + " " + source.address()).isEmpty());
+    }
+  }
+
+  @Test
+  void aDemotionThatNamesAMemberLeavesTimeForItsPromotion() {
+    try (FaultStage stage = new FaultStage();
+        RedisFailoverClient client = stage.client()) {
+      client.set("k", "v");
+      stage.master.command("REPLICAOF", "localhost", "" + stage.one.port());
+
+      await()
+          .during(Duration.ofSeconds(2))
+          .until(client::health, health -> health.status() != HealthStatus.DOWN);
+      await().until(client::health, health -> health.status() == HealthStatus.DOWN);
     }
   }
 

@@ -3,9 +3,7 @@ package io.github.jedisfailover.internal.client.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
-import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,10 +31,7 @@ class DemotionRuleTest {
 
     assertThat(
             DemotionRule.isOutage(
-                info,
-                List.of(new NodeAddress("member", 1)),
-                hasSuccessor,
-                Duration.ofSeconds(seconds)))
+                info, "member".equals(upstream), hasSuccessor, Duration.ofSeconds(seconds)))
         .as(name)
         .isEqualTo(outage);
   }

@@ -37,6 +37,21 @@ class BusyMasterTest {
   }
 
   @Test
+  void aScriptThatFollowsAKilledOneWithoutAGapIsKilledAfterItsOwnTime() {
+    runUntilKill();
+    answerKill("OK");
+
+    world.run(900);
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+    world.run(1_200);
+
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(2);
+    assertThat(world.all(CoreAction.Note.class))
+        .filteredOn(note -> note.text().contains("Sending SCRIPT KILL"))
+        .hasSize(2);
+  }
+
+  @Test
   void theMasterIsDownSoonAfterAFailedKill() {
     runUntilKill();
     answerKill("UNKILLABLE Sorry the script already executed write commands");

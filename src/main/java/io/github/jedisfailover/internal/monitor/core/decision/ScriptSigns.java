@@ -26,9 +26,12 @@ public final class ScriptSigns {
   private boolean function;
   private Kill kill = Kill.NEEDED;
   private long firstKillAt = NEVER;
+  private long lastKillAt = NEVER;
+  private long busyAt = NEVER;
 
-  public void busy(String reply) {
+  public void busy(String reply, long now) {
     running = true;
+    busyAt = now;
     function = reply.contains("FUNCTION KILL");
   }
 
@@ -51,12 +54,20 @@ public final class ScriptSigns {
     return function;
   }
 
-  public boolean needsKill() {
-    return running && kill == Kill.NEEDED;
+  /** After an accepted kill, the next script can start before any {@code PING} gets through. */
+  public boolean needsKill(long downAfterMillis) {
+    boolean nextIsDue = kill == Kill.ACCEPTED && busyAt - lastKillAt >= downAfterMillis;
+    return running && (kill == Kill.NEEDED || nextIsDue);
+  }
+
+  /** Whether a kill that is needed repeats one that was lost. */
+  public boolean wasKillLost() {
+    return killSent() && kill == Kill.NEEDED;
   }
 
   public void kill(long now) {
     kill = Kill.SENT;
+    lastKillAt = now;
     firstKillAt = killSent() ? firstKillAt : now;
   }
 

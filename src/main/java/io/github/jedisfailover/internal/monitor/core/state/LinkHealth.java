@@ -155,7 +155,7 @@ public final class LinkHealth {
    * leader's other requests can get BUSY so often that no PING becomes due.
    */
   public void repliedBusy(String reply, long now) {
-    script.busy(reply);
+    script.busy(reply, now);
     if (actPing == NEVER) {
       actPing = now;
     }

@@ -19,12 +19,12 @@ final class ScriptKillRule {
 
   static void killIfDue(CoreState s, Group g, WatchedNode n) {
     ScriptSigns script = n.link.script;
-    if (!script.needsKill()) {
+    if (!script.needsKill(g.settings.downAfterMillis())) {
       return;
     }
     if (n.sDown() || n == g.master() && !s.tilt && FailureRule.observe(s, g).isOverdue()) {
       s.act(new CoreAction.KillScript(n.target, script.isFunction()));
-      if (!script.killSent()) {
+      if (!script.wasKillLost()) {
         s.logWarning(
             g,
             "A script has blocked %s for downAfter. Sending %s KILL, which ends it unless it has written"

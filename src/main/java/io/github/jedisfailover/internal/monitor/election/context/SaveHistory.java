@@ -40,6 +40,11 @@ public final class SaveHistory {
     rewritable |= succeeded;
   }
 
+  /** The node proves that its file has this content, whoever has saved it. */
+  public void noteProven(Content content) {
+    attempted = content;
+  }
+
   /** An earlier leader has had the node rewrite its file. */
   public void noteRewritable() {
     rewritable = true;

@@ -61,6 +61,9 @@ final class ConfigFile {
     } else {
       history.doubtSuccess();
     }
+    if (proof != null) {
+      history.noteProven(Content.of(held));
+    }
   }
 
   /** The setting was replaced without {@link #store}. */

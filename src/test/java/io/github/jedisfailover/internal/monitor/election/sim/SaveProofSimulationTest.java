@@ -100,6 +100,35 @@ class SaveProofSimulationTest {
         });
   }
 
+  /** The returning leader has saved the same content once, before two changes by other clients. */
+  @Test
+  void aReturningLeaderRepeatsAFailedRewrite() {
+    play(
+        0,
+        s -> {
+          SimClient former = s.client;
+          s.addClient();
+          s.clock.run(2_000);
+          pause(s, true);
+          s.client.crash(true);
+          s.scene.await("the former leader returns", () -> former.status.leads());
+          s.addClient();
+          s.clock.run(2_000);
+          s.third.file.failsUntil = Long.MAX_VALUE;
+          s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
+          s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
+          s.client.crash(true);
+          s.clock.run(100);
+          s.third.file.failsUntil = 0;
+          assertThat(Register.parse(s.third.file.setting).record().paused()).isTrue();
+
+          s.clock.run(10_000);
+
+          assertThat(former.status.leads()).isTrue();
+          assertThat(Register.parse(s.third.file.setting).record().paused()).isFalse();
+        });
+  }
+
   @Test
   void aProofThatARestartHasLoadedFromTheFileDoesNotCount() {
     play(
