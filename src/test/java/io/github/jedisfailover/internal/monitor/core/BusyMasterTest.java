@@ -39,6 +39,7 @@ class BusyMasterTest {
   @Test
   void aScriptThatFollowsAKilledOneWithoutAGapIsKilledAfterItsOwnTime() {
     runUntilKill();
+    world.run(800); // The next script starts only when the kill has taken effect.
     answerKill("OK");
 
     world.run(900);

@@ -26,7 +26,7 @@ public final class ScriptSigns {
   private boolean function;
   private Kill kill = Kill.NEEDED;
   private long firstKillAt = NEVER;
-  private long lastKillAt = NEVER;
+  private long answeredAt = NEVER;
   private long busyAt = NEVER;
 
   public void busy(String reply, long now) {
@@ -56,7 +56,7 @@ public final class ScriptSigns {
 
   /** After an accepted kill, the next script can start before any {@code PING} gets through. */
   public boolean needsKill(long downAfterMillis) {
-    boolean nextIsDue = kill == Kill.ACCEPTED && busyAt - lastKillAt >= downAfterMillis;
+    boolean nextIsDue = kill == Kill.ACCEPTED && busyAt - answeredAt >= downAfterMillis;
     return running && (kill == Kill.NEEDED || nextIsDue);
   }
 
@@ -67,7 +67,6 @@ public final class ScriptSigns {
 
   public void kill(long now) {
     kill = Kill.SENT;
-    lastKillAt = now;
     firstKillAt = killSent() ? firstKillAt : now;
   }
 
@@ -80,10 +79,11 @@ public final class ScriptSigns {
   }
 
   /** Returns whether this is the first reply to a kill of the current script. */
-  public boolean killAnswered(boolean accepted) {
+  public boolean killAnswered(boolean accepted, long now) {
     boolean first = killSent() && (kill == Kill.NEEDED || kill == Kill.SENT);
     if (first) {
       kill = accepted ? Kill.ACCEPTED : Kill.REFUSED;
+      answeredAt = now;
       running = true;
     }
     return first;

@@ -40,7 +40,7 @@ final class ScriptKillRule {
       script.killLost();
       return;
     }
-    boolean first = script.killAnswered("OK".equals(reply) || reply.startsWith("NOTBUSY"));
+    boolean first = script.killAnswered("OK".equals(reply) || reply.startsWith("NOTBUSY"), s.now);
     if (first && ServerError.of(reply) == ServerError.NOPERM) {
       s.logWarning(
           g,

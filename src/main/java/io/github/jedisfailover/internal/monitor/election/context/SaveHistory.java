@@ -28,10 +28,12 @@ public final class SaveHistory {
   private @Nullable Content attempted;
   private @Nullable Boolean result;
   private boolean rewritable;
+  private boolean proven;
   private long retryAt = Long.MAX_VALUE;
 
   public void noteAttempt(Content content, long now) {
     attempted = content;
+    proven = false;
     retryAt = now + RETRY_MILLIS;
   }
 
@@ -43,6 +45,16 @@ public final class SaveHistory {
   /** The node proves that its file has this content, whoever has saved it. */
   public void noteProven(Content content) {
     attempted = content;
+    proven = true;
+  }
+
+  /**
+   * If the node has had a proof, another leader has withdrawn it, and may have changed the file.
+   */
+  public void noteMissingProof() {
+    if (proven) {
+      attempted = null;
+    }
   }
 
   /** An earlier leader has had the node rewrite its file. */

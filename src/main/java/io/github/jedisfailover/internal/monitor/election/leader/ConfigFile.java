@@ -63,6 +63,8 @@ final class ConfigFile {
     }
     if (proof != null) {
       history.noteProven(Content.of(held));
+    } else {
+      history.noteMissingProof();
     }
   }
 
@@ -117,6 +119,8 @@ final class ConfigFile {
             held = before;
           } else if (saves) {
             noteReplies(change, replies.subList(1, replies.size()));
+          } else if (change == fileChanges && !next.proof().isEmpty()) {
+            history.noteProven(Content.of(next));
           }
           callback.accept(error);
         });

@@ -101,8 +101,9 @@ class SaveProofSimulationTest {
   }
 
   /** The returning leader has saved the same content once, before two changes by other clients. */
-  @Test
-  void aReturningLeaderRepeatsAFailedRewrite() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReturningLeaderRepeatsAFailedRewrite(boolean leadsInBetween) {
     play(
         0,
         s -> {
@@ -110,10 +111,12 @@ class SaveProofSimulationTest {
           s.addClient();
           s.clock.run(2_000);
           pause(s, true);
-          s.client.crash(true);
-          s.scene.await("the former leader returns", () -> former.status.leads());
-          s.addClient();
-          s.clock.run(2_000);
+          if (leadsInBetween) {
+            s.client.crash(true);
+            s.scene.await("the former leader returns", () -> former.status.leads());
+            s.addClient();
+            s.clock.run(2_000);
+          }
           s.third.file.failsUntil = Long.MAX_VALUE;
           s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
           s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
