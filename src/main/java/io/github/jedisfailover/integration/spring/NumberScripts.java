@@ -19,19 +19,6 @@ import org.springframework.data.redis.serializer.RedisSerializer;
  */
 @NullMarked
 final class NumberScripts implements EarlyPostProcessor {
-  private static final String EXECUTOR = DefaultScriptExecutor.class.getName();
-
-  /** The executor is among these frames, also behind the proxies of a connection. */
-  private static final int FRAMES = 40;
-
-  /** Returns whether a template has sent the current script, and will deserialize its reply. */
-  static boolean mayDeserialize() {
-    return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames.limit(FRAMES).anyMatch(frame -> frame.getClassName().equals(EXECUTOR)));
-  }
-
   @Override
   public Object postProcessBeforeInitialization(Object bean, String name) {
     if (bean instanceof RedisTemplate<?, ?> template && SpringMembers.SCRIPT_EXECUTOR.exists()) {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ record ScriptReplies(ReturnType declared, Compatibility compatibility) {
     if (declared == ReturnType.INTEGER && reply instanceof byte[] text) {
       Long number = parse(text);
       if (number != null
-          && (compatibility == Compatibility.LETTUCE || !NumberScripts.mayDeserialize())) {
+          && (compatibility == Compatibility.LETTUCE || !SpringCalls.isTemplateScript())) {
         return number;
       }
     }

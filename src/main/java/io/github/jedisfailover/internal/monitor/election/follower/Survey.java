@@ -276,7 +276,7 @@ public final class Survey {
     return context.route(node).filter(this::mayBeBusyAt).isPresent();
   }
 
-  private boolean mayBeBusyAt(NodeAddress route) {
+  boolean mayBeBusyAt(NodeAddress route) {
     Readers.Reader reader = asked.get(route);
     return reader != null
         && !answers.containsKey(route)

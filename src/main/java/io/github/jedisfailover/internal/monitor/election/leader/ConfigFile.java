@@ -76,7 +76,7 @@ final class ConfigFile {
 
   /**
    * Adds the proof to the register that is stored next. A proof that does not cover that register,
-   * or for which the node has no room, is given up.
+   * or that exceeds the length that the node can store, is discarded.
    */
   Register withProof(Register next, Predicate<Register> fits) {
     if (proof != null && proof.covers(next) && fits.test(next.withProof(proof))) {

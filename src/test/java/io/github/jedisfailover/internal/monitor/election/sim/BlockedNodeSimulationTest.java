@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Directed cases of scripts. {@link ScriptCheck} examines each kill in them. */
 class BlockedNodeSimulationTest {
@@ -104,6 +106,44 @@ class BlockedNodeSimulationTest {
           scene.startClient();
           scene.await("the script is killed", () -> scene.node(1).script == null);
         });
+  }
+
+  /** Redis is silent for the first 5 s of a script, and then replies {@code BUSY}. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 6_000})
+  void aNewClientWaitsForTheKillOfTheMastersScriptBehindAForwardedPort(int startsAfter) {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          startBehindPorts(scene, true, startsAfter);
+          scene.clock.run(DOWN_AFTER + 10_000);
+          assertThat(scene.node(0).script).isNull();
+          assertThat(scene.story()).doesNotContain("+try-failover");
+          assertThat(scene.world.leaders()).hasSize(1);
+        });
+  }
+
+  @Test
+  void aNewClientReplacesAMasterWithAnUnkillableScriptBehindAForwardedPort() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          startBehindPorts(scene, false, 6_000);
+          scene.clock.run(DOWN_AFTER + 10_000);
+          assertThat(scene.world.master()).isNotSameAs(scene.node(0));
+          scene.node(0).endScript();
+        });
+  }
+
+  private static void startBehindPorts(Scene scene, boolean killable, int startsAfter) {
+    scene.world.unreachableAfter = 3_000;
+    SimClient former = scene.startLeader();
+    scene.clock.run(2 * DOWN_AFTER);
+    former.crash(true);
+    scene.node(0).runScript(false, killable);
+    scene.clock.run(startsAfter);
+    scene.world.tunnels = Tunnels.PUBLISHED_PORTS;
+    scene.startClient();
   }
 
   private static void blockTwo(Scene scene, boolean killable) {

@@ -93,7 +93,11 @@ final class Ending {
       if (wasPaused || isPaused()) {
         leadersMayStand = waited + YIELD_MILLIS;
       }
-      boolean counts = waited >= leadersMayStand && asksForOperator.getAsBoolean();
+      // The limit for the recovery already runs, but the operator waits for the last fault's end.
+      boolean counts =
+          waited >= leadersMayStand
+              && world.nodes.stream().noneMatch(SimNode::hasLingeringChild)
+              && asksForOperator.getAsBoolean();
       asked = counts ? asked + LOOK_MILLIS : 0;
     }
     return false;

@@ -44,6 +44,7 @@ final class SimNode extends Host {
   private final ElectionWorld world;
   private final SimClock clock;
   private long rewritingUntil;
+  private long childExitsAt;
   private long startedAt;
   private long lastClientId;
 
@@ -113,9 +114,15 @@ final class SimNode extends Host {
     replication.dropReplicas();
   }
 
+  /** Whether a child of a crashed process still holds sockets at this address. */
+  boolean hasLingeringChild() {
+    return clock.now < childExitsAt;
+  }
+
   /** Lets a child process keep the open connections for this long. The crash must follow. */
   void leaveSocketsToChild(long millis) {
     world.log("a child of %s holds its sockets for %d ms", this, millis);
+    childExitsAt = Math.max(childExitsAt, clock.now + millis);
     List.copyOf(connections).forEach(connection -> connection.orphan(millis));
     world.nodes.forEach(other -> other.replication.orphan(this, millis));
   }
