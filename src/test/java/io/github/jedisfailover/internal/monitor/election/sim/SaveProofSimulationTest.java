@@ -132,6 +132,38 @@ class SaveProofSimulationTest {
         });
   }
 
+  /** The returning leader has missed two changes, which lead back to the content that it knows. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLeaderThatHasMissedAFailedRewriteRepeatsIt(boolean inheritedProof) {
+    play(
+        0,
+        s -> {
+          if (inheritedProof) {
+            assertThat(rewritesOfDeployment(s)).isZero();
+          }
+          SimClient former = s.client;
+          s.scene.stop(former);
+          s.addClient();
+          s.clock.run(10_000);
+          pause(s, true);
+          s.clock.run(3_000);
+          s.third.file.failsUntil = Long.MAX_VALUE;
+          s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
+          s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
+          s.client.crash(true);
+          s.clock.run(100);
+          s.third.file.failsUntil = 0;
+          assertThat(Register.parse(s.third.file.setting).record().paused()).isTrue();
+
+          former.mend();
+          s.clock.run(10_000);
+
+          assertThat(former.status.leads()).isTrue();
+          assertThat(Register.parse(s.third.file.setting).record().paused()).isFalse();
+        });
+  }
+
   @Test
   void aProofThatARestartHasLoadedFromTheFileDoesNotCount() {
     play(
