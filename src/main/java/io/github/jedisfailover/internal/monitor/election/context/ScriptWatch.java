@@ -74,11 +74,6 @@ public final class ScriptWatch {
     fresh.put(route, busy);
   }
 
-  public boolean isBlockedForLessThan(NodeAddress route, long millis) {
-    Busy latest = blocked.get(route);
-    return latest != null && now - latest.since() < millis;
-  }
-
   /** Whether the count that includes this reply still runs. */
   public boolean continues(Busy earlier) {
     Busy latest = blocked.get(earlier.route());

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.context.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
@@ -276,13 +277,20 @@ public final class Survey {
     return context.route(node).filter(this::mayBeBusyAt).isPresent();
   }
 
-  boolean mayBeBusyAt(NodeAddress route) {
+  private boolean mayBeBusyAt(NodeAddress route) {
     Readers.Reader reader = asked.get(route);
     return reader != null
         && !answers.containsKey(route)
         && !failures.containsKey(route)
         && reader.channel.waitingMillis()
             < Math.min(BUSY_MILLIS, context.settings().downAfterMillis());
+  }
+
+  /** Whether this route has neither answered nor failed, or has replied {@code BUSY}. */
+  boolean mayBeBlockedAt(NodeAddress route) {
+    String failure = failures.get(route);
+    return !answers.containsKey(route)
+        && (failure == null || AbsenceCause.of(failure) == AbsenceCause.SCRIPT);
   }
 
   /** Why a node has not answered. */

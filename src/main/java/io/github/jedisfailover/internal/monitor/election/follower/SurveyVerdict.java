@@ -74,10 +74,7 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes, Stri
     boolean interferes =
         order instanceof Order.Switchover
             && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
-    boolean stands =
-        order == null
-            ? survey.isVacant() && !yields && !UnidentifiedRoutes.mayHideMaster(context, survey)
-            : !interferes;
+    boolean stands = order == null ? survey.isVacant() && !yields : !interferes;
     return stands ? new SurveyVerdict(Kind.STAND, "", false) : FOLLOW;
   }
 

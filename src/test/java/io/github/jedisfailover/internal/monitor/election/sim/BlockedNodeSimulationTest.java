@@ -135,6 +135,59 @@ class BlockedNodeSimulationTest {
         });
   }
 
+  @Test
+  void aNewClientOutlastsAStallOfTheMasterBehindAForwardedPort() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          scene.world.unreachableAfter = 3_000;
+          scene.startLeader().crash(true);
+          scene.node(0).stoppedUntil = scene.clock.now + DOWN_AFTER / 2;
+          scene.world.tunnels = Tunnels.PUBLISHED_PORTS;
+          scene.startClient();
+          scene.clock.run(DOWN_AFTER);
+          assertThat(scene.story()).doesNotContain("+try-failover");
+          assertThat(scene.world.leaders()).hasSize(1);
+        });
+  }
+
+  @Test
+  void aNewClientReplacesAMasterThatStaysSilentBehindAForwardedPort() {
+    Scene.play(
+        DEFAULTS,
+        scene -> {
+          scene.world.unreachableAfter = 3_000;
+          scene.startLeader().crash(true);
+          scene.node(0).isolate(scene.clock.now + 2 * DOWN_AFTER);
+          scene.world.tunnels = Tunnels.PUBLISHED_PORTS;
+          scene.startClient();
+          scene.clock.run(DOWN_AFTER + 10_000);
+          assertThat(scene.world.master()).isNotSameAs(scene.node(0));
+          scene.clock.run(DOWN_AFTER);
+        });
+  }
+
+  /**
+   * The leader has corrected the other addresses, and its core keeps forgetting the blocked node.
+   */
+  @Test
+  void aLeaderKillsTheScriptOfAConfiguredNodeThatIsNoMember() {
+    Scene.play(
+        new Setup(3, 1, DOWN_AFTER, 1, 1, true, true, ""),
+        scene -> {
+          scene.world.tunnels = Tunnels.PUBLISHED_PORTS;
+          SimClient founder = scene.startLeader();
+          scene.clock.run(10_000);
+          scene.node(2).runScript(false, true);
+          scene.clock.run(6_000);
+          founder.crash(true);
+          scene.world.tunnels = Tunnels.NONE;
+          scene.startClient();
+          scene.clock.run(DOWN_AFTER + 5_000);
+          assertThat(scene.node(2).script).isNull();
+        });
+  }
+
   private static void startBehindPorts(Scene scene, boolean killable, int startsAfter) {
     scene.world.unreachableAfter = 3_000;
     SimClient former = scene.startLeader();
