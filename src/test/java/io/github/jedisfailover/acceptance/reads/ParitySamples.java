@@ -222,8 +222,7 @@ final class ParitySamples {
         VSIM <vectors> VALUES 8 1 0 1 0 -1 0 1 0 WITHSCORES COUNT 10 EF 10
         VSIM <vectors> ELE m1 WITHSCORES COUNT 10 TRUTH
         """);
-    LINES.put(ReplyDifference.VECTOR_LINKS, "VLINKS <vectors> m1");
-    LINES.put(ReplyDifference.INTERNAL_STATISTICS, "VINFO <vectors>\nARINFO <array> FULL");
+    LINES.put(ReplyDifference.INTERNAL_STATISTICS, "ARINFO <array> FULL");
     LINES.put(
         ReplyDifference.UPDATED_VECTOR,
         """

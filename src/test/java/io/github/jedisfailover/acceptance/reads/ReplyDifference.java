@@ -167,29 +167,11 @@ enum ReplyDifference {
     }
   },
 
-  /** {@code VLINKS} shows the process's own random graph. The neighbors belong to the set. */
-  VECTOR_LINKS {
-    @Override
-    void check(Replies replies) {
-      Object members = replies.master.send(List.of("VRANDMEMBER", replies.words.get(1), ALL));
-      List<Object> neighbors = new ArrayList<>();
-      list(replies.ofReplica).forEach(level -> neighbors.addAll(list(level)));
-      assertThat(neighbors).isNotEmpty().isSubsetOf(list(members));
-    }
-  },
-
   /** Some fields describe the process's data structure. Those that describe the data are equal. */
   INTERNAL_STATISTICS {
     private final Set<String> internal =
         Set.of(
-            "max-level",
-            "vset-uid",
-            "hnsw-max-node-uid",
-            "dense-slices",
-            "sparse-slices",
-            "avg-dense-size",
-            "avg-dense-fill",
-            "avg-sparse-size");
+            "dense-slices", "sparse-slices", "avg-dense-size", "avg-dense-fill", "avg-sparse-size");
 
     @Override
     void check(Replies replies) {

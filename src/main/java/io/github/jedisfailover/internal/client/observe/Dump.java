@@ -47,6 +47,7 @@ final class Dump {
     }
     dump.part("Health: " + health.status(), health.reasons());
     dump.part("Topology, epoch " + health.epoch(), nodes(health, figures));
+    dump.part("Slow replicas", parts.slowReplicas().get());
     dump.part("Pools", figures.pools().stream().map(PoolFigures::toString).toList());
     if (settings.sharedConnections() != SharedConnections.OFF) {
       dump.part("Shared connections", List.of(parts.pools().sharing().toString()));

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param cache {@code null} without client-side caching
  * @param closed whether the client was closed
  * @param threadProblems describes the threads that keep failing
+ * @param slowReplicas describes the replicas that lose their turns
  */
 public record Parts(
     Supplier<FailoverConfig> settings,
@@ -28,4 +29,5 @@ public record Parts(
     CallWatch calls,
     ClientCache cache,
     BooleanSupplier closed,
-    Supplier<List<String>> threadProblems) {}
+    Supplier<List<String>> threadProblems,
+    Supplier<List<String>> slowReplicas) {}

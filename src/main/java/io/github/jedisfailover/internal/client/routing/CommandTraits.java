@@ -84,11 +84,41 @@ public final class CommandTraits {
         "_FT.* SEARCH.CLUSTER* TIMESERIES.*"),
 
     /**
-     * The reply contains delivery counts, idle times or vectors, whose changes Redis does not
-     * replicate. A replica serves the read only if the master does not respond, or the policy
-     * excludes it.
+     * A replica that has caught up can still give another reply than the master. It serves the read
+     * only if the master does not respond, or the policy excludes it.
+     *
+     * <p>The other reads of modules stay on replicas. JSON documents keep the order of their keys.
+     * Bloom filters, cuckoo filters and count-min sketches use fixed seeds and no random numbers.
+     * The lists of time series are sorted, and a t-digest stores its exact extremes. {@code VSIM}
+     * is approximate and {@code VRANDMEMBER} is random on every node.
      */
-    UNREPLICATED_READ(Match.NAME, "XPENDING XINFO VEMB VGETATTR"),
+    UNREPLICATED_READ(
+        Match.NAME,
+        // Redis does not replicate delivery counts and idle times.
+        "XPENDING XINFO",
+        // A VADD that changes an element is not replicated, and each node builds a random graph.
+        "VEMB VGETATTR VINFO VLINKS",
+        // Each node has its own order of ties, indexing progress and settings. Only a read at the
+        // master keeps a temporary index and its documents from expiring.
+        "FT.*",
+        // TOPK.ADD is replicated as sent, and draws random numbers.
+        "TOPK.COUNT TOPK.LIST TOPK.QUERY",
+        // A read or a snapshot compresses one node's digest, which changes its later estimates.
+        """
+        TDIGEST.BYRANK TDIGEST.BYREVRANK TDIGEST.CDF TDIGEST.INFO TDIGEST.QUANTILE TDIGEST.RANK
+        TDIGEST.REVRANK TDIGEST.TRIMMED_MEAN
+        """,
+        // Up to Redis 8.8, a replica gives TS.INCRBY and TS.DECRBY the time of its own clock.
+        """
+        TS.GET TS.INFO TS.MGET TS.MRANGE TS.MREVRANGE TS.NRANGE TS.NREVRANGE TS.RANGE TS.REVRANGE
+        """),
+
+    /** The read of a module's key gives the same reply each time only on one node. */
+    NODE_DEPENDENT_READ(
+        Match.NAME, "FT.SUGGET FT.TAGVALS TOPK.* TDIGEST.* TS.GET TS.RANGE TS.REVRANGE"),
+
+    /** The read searches the index in its first argument. A query follows. */
+    SEARCH(Match.NAME, "FT.SEARCH FT.AGGREGATE FT.HYBRID"),
 
     /** The reply is in the order of a hash table, whose seed differs between server processes. */
     HASH_ORDERED_READ(Match.NAME, "HGETALL HKEYS HVALS SMEMBERS SINTER SUNION SDIFF KEYS DUMP"),

@@ -100,6 +100,11 @@ public final class RouteTable<N> {
     return reads().inTurn().stream().anyMatch(node);
   }
 
+  /** Returns the nodes that share the reads. The index of each is a turn that selects it. */
+  public List<N> inTurn() {
+    return reads().inTurn();
+  }
+
   /** Returns the candidates for reads that serve one only if no other candidate can. */
   public List<N> avoided() {
     return reads().avoided();

@@ -72,6 +72,7 @@ class WritesResumedTest {
               observation.calls(),
               null,
               () -> false,
+              List::of,
               List::of));
       events.addTap(
           event -> {

@@ -33,7 +33,11 @@ class KeyAffinityTest {
         "SORT_RO k LIMIT 0 9 by nosort",
         "EVAL_RO text 1 k",
         "EVALSHA sha 2 k l argument",
-        "FCALL_RO name 10 k"
+        "FCALL_RO name 10 k",
+        "TOPK.LIST k",
+        "TDIGEST.QUANTILE k 0.5",
+        "TS.RANGE k - +",
+        "FT.SUGGET k prefix"
       })
   void theFirstKeyDecides(String read) {
     assertThat(of(read))
@@ -55,6 +59,24 @@ class KeyAffinityTest {
       })
   void otherReadsHaveNone(String read) {
     assertThat(of(read)).isEqualTo(KeyAffinity.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FT.SEARCH %s %s", "ft.aggregate %s %s", "FT.HYBRID %s SEARCH %s VSIM"})
+  void theIndexAndTheQueryDecideForASearch(String form) {
+    int firstPage = of(form.formatted("books", "red") + " LIMIT 0 10");
+
+    assertThat(firstPage)
+        .isNotNegative()
+        .isEqualTo(of(form.formatted("books", "red") + " LIMIT 10 10"))
+        .isNotEqualTo(of(form.formatted("books", "blue")))
+        .isNotEqualTo(of(form.formatted("films", "red")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FT.SEARCH", "FT.SEARCH books", "FT.HYBRID books SEARCH"})
+  void anIncompleteSearchIsLeftToTheServer(String read) {
+    assertThat(of(read)).isGreaterThanOrEqualTo(KeyAffinity.NONE);
   }
 
   /** Clients of different releases must select the same node. */

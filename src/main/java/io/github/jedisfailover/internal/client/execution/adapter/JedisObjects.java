@@ -40,12 +40,14 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
   private final AtomicInteger turns = new AtomicInteger();
   private volatile CallContext context;
   private volatile CallsInFlight calls;
+  private volatile ObjectSpread spread;
   private volatile NodeSearch search;
 
   /** The pool exists before what it needs; until then nothing is made. */
   public void open(CallContext context, CallsInFlight calls) {
     this.calls = calls;
     this.context = context;
+    this.spread = new ObjectSpread(context.clock());
     this.search = new NodeSearch(context);
   }
 
@@ -60,15 +62,22 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     if (nodes == null) {
       throw new NotConnectedException(new JedisConnectionException("No node to connect to"));
     }
-    return new DefaultPooledObject<>(
-        nodes.once(
-            BORROW,
-            CommandIntent.ANY_NODE,
-            turns.getAndIncrement(),
-            (lane, rounds) -> connect(lane)));
+    RouteTable<Lane> table = table();
+    int turn = turns.getAndIncrement();
+    long generation = spread.generation(table.inTurn());
+    LentJedis made =
+        nodes.once(BORROW, CommandIntent.ANY_NODE, turn, (lane, rounds) -> connect(lane));
+    made.generation = generation;
+    if (table.takesTurns()) {
+      Lane intended = table.candidate(CommandIntent.ANY_NODE, turn, 0);
+      if (intended.pool() != made.node) {
+        spread.missed(intended);
+      }
+    }
+    return new DefaultPooledObject<>(made);
   }
 
-  private Jedis connect(Lane node) {
+  private LentJedis connect(Lane node) {
     LentJedis made = new LentJedis(node.pool());
     try {
       if (made.node.isDemoted()) {
@@ -97,6 +106,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     LentJedis jedis = (LentJedis) pooled.getObject();
     if (jedis.node.isDemoted()
         || !isFirstChoice(jedis) && !isRecentFallback(jedis)
+        || isFromEarlierSpread(jedis, pooled)
         || !jedis.dialler().mayBeLent(jedis.connection, pooled)) {
       throw new NotConnectedException(new JedisConnectionException("stale"));
     }
@@ -105,6 +115,11 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
       jedis.select(database);
       jedis.connection.leftovers().selectedBack();
     }
+  }
+
+  /** Commons Pool would fail the borrower if it could not lend the object that it has just made. */
+  private boolean isFromEarlierSpread(LentJedis jedis, PooledObject<Jedis> pooled) {
+    return jedis.generation != spread.generation(table().inTurn()) && pooled.getBorrowedCount() > 1;
   }
 
   private boolean isRecentFallback(LentJedis jedis) {
@@ -221,6 +236,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis>, ClientAcc
     private final NodeConnection connection;
     private final AtomicBoolean lent = new AtomicBoolean();
     private volatile long fallbackUntil;
+    private volatile long generation;
     private volatile Thread borrower;
     private volatile Thread aborter; // Null unless another thread has invalidated the object.
 

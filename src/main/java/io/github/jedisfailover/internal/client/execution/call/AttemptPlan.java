@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -142,11 +143,21 @@ public final class AttemptPlan {
     return hasChoice && lane.isReplica();
   }
 
-  /** A quick read that has its reply gives an upper bound of the round trip. */
-  void measure(Lane lane, long attemptStart) {
-    if (read != null && mayLeave(lane) && read.table().limitsReply()) {
-      lane.pool().evidence().measured(context.clock().nanos() - attemptStart);
+  /** A quick read that has its reply shows the replica's round trip and its delays. */
+  void measure(Lane lane, long attemptStart, @Nullable Object reply) {
+    if (isMeasured(lane)) {
+      context.routes().slowReplicas().answered(lane, attemptStart, reply);
     }
+  }
+
+  void measureFailure(Lane lane, long attemptStart, RuntimeException failure) {
+    if (isMeasured(lane) && FailureClassifier.isTimeout(failure)) {
+      context.routes().slowReplicas().timedOut(lane, attemptStart);
+    }
+  }
+
+  private boolean isMeasured(Lane lane) {
+    return read != null && mayLeave(lane) && read.table().limitsReply();
   }
 
   boolean needsRoleCheck(Lane lane) {

@@ -13,10 +13,14 @@ import java.util.List;
  * @param pool lends the connections
  * @param breaker keeps reads away while the node is sick; {@code null} for a master, which nothing
  *     can stand in for
+ * @param delays counts the quick reads of a replica
  */
-public record Lane(NodePool pool, NodeBreaker breaker) {
+public record Lane(NodePool pool, NodeBreaker breaker, ReadDelays delays) {
   static Lane to(NodeView node, NodePool pool) {
-    return new Lane(pool, node.role() == NodeRole.MASTER ? null : new NodeBreaker(pool.toString()));
+    return new Lane(
+        pool,
+        node.role() == NodeRole.MASTER ? null : new NodeBreaker(pool.toString()),
+        new ReadDelays());
   }
 
   public boolean admits() {

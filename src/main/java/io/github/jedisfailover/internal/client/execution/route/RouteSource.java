@@ -10,4 +10,7 @@ public sealed interface RouteSource permits Routes, ViewRoutes {
 
   /** The policy behind it. */
   ReadFrom policy();
+
+  /** All policies of a client share this object. */
+  SlowReplicas slowReplicas();
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.route;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
 /** The route table in force. Written under the hub's lock, read without any. */
 public final class Routes implements RouteSource {
   private final NodePools pools;
+  private final SlowReplicas slowReplicas;
   private volatile ReadFrom readFrom;
   private volatile boolean singleServer;
   private volatile Map<NodeAddress, AvoidReason> avoided = Map.of();
@@ -35,9 +38,19 @@ public final class Routes implements RouteSource {
   record Lanes(
       TopologySnapshot snapshot, Set<NodeAddress> avoided, Map<NodeAddress, Lane> byNode) {}
 
-  public Routes(NodePools pools, ReadFrom readFrom) {
+  public Routes(NodePools pools, ReadFrom readFrom, MonotonicClock clock, String client) {
     this.pools = pools;
     this.readFrom = readFrom;
+    slowReplicas = new SlowReplicas(this::replicas, clock, client);
+  }
+
+  private List<Lane> replicas() {
+    return lanes.byNode().values().stream().filter(Lane::isReplica).toList();
+  }
+
+  @Override
+  public SlowReplicas slowReplicas() {
+    return slowReplicas;
   }
 
   @Override

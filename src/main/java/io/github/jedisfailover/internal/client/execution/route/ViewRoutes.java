@@ -46,6 +46,11 @@ public final class ViewRoutes implements RouteSource {
     return policy;
   }
 
+  @Override
+  public SlowReplicas slowReplicas() {
+    return routes.slowReplicas();
+  }
+
   private List<NodeAddress> order() {
     if (policy.order() != ReadFrom.Order.LOWEST_LATENCY) {
       return List.of();

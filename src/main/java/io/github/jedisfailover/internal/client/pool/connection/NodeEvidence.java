@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.SlowReplicaRule;
 import io.github.jedisfailover.internal.client.routing.retry.RefusalPeriod;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,8 @@ public final class NodeEvidence {
     REFUSED
   }
 
+  private record Gap(long from, long until) {}
+
   private final MonotonicClock clock;
   private final AtomicLong heardAt;
   private final AtomicLong masterAt;
@@ -48,6 +51,7 @@ public final class NodeEvidence {
   private final AtomicLong roundTrip = new AtomicLong(UNMEASURED);
   private final AtomicReference<Service> service = new AtomicReference<>(Service.AVAILABLE);
   private final AtomicInteger expensiveReads = new AtomicInteger();
+  private volatile @Nullable Gap lastGap;
   private volatile long unansweredSince;
   private volatile boolean abandoned;
   private volatile long writesStalledSince; // 0 unless writes have only timed out since then.
@@ -88,9 +92,19 @@ public final class NodeEvidence {
   /** Records input on any connection, which ends a hang. */
   public void heard() {
     long now = clock.nanos();
-    if (now - heardAt.get() > RESOLUTION_NANOS) {
+    long before = heardAt.get();
+    if (now - before > RESOLUTION_NANOS) {
+      if (now - before > SlowReplicaRule.DELAY_NANOS) {
+        lastGap = new Gap(before, now);
+      }
       heardAt.accumulateAndGet(now, NodeEvidence::later);
     }
+  }
+
+  /** Returns the part of the last noticeable gap in the node's input that followed this time. */
+  public long silentNanosSince(long start) {
+    Gap gap = lastGap;
+    return gap == null ? 0 : Math.max(0, gap.until - later(gap.from, start));
   }
 
   public long heardAt() {
