@@ -275,7 +275,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * What a confirmed write is sure to survive; default {@link Durability#ASYNC}, as with Redis
-   * itself. {@link Durability#REPLICATED} needs monitors with {@code copies}.
+   * itself. {@link Durability#REPLICATED} needs monitors with {@code copies}, which it implies with
+   * node election.
    *
    * @param promise the promise
    * @return this builder
@@ -286,7 +287,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * How long a write waits for its copies under {@link Durability#REPLICATED}; default 1 s.
+   * How long a write waits for its copies under {@link Durability#REPLICATED}; default 1 s, and up
+   * to 10 s with {@link Preset#RECOMMENDED}.
    *
    * @param timeout 1 ms to 1 minute
    * @return this builder
@@ -570,8 +572,9 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * Sets how many replicas must acknowledge a {@link Durability#REPLICATED} write; default 0. With
-   * {@link #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#copies} instead.
+   * Sets how many replicas must acknowledge a {@link Durability#REPLICATED} write; default 0, or 1
+   * for a client that may lead node election and starts with that durability. With {@link
+   * #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#copies} instead.
    *
    * @param copies 0 to 10
    * @return this builder

@@ -81,7 +81,9 @@ public enum Preset {
    * The recommended settings, which need only the nodes to be a complete configuration. This preset
    * selects {@link #STANDARD}, and adds {@link FailoverConfig.Builder#retryWrites retryWrites}, a
    * {@code callTimeout} of 15 s, and a {@link MonitorConfig.Builder#hungAfter hungAfter} of 10 s
-   * unless {@code downAfter} is set. Its values are defaults in the same way.
+   * unless {@code downAfter} is set. A {@link Durability#REPLICATED} write waits up to 10 s for its
+   * replicas, and so outlasts the detection of a lost host. Its values are defaults in the same
+   * way.
    *
    * <p>Writes are no longer retried once a master has refused them with {@code NOREPLICAS} for 10
    * s. In Spring, a degraded group leaves the application's overall health {@code UP}, and a

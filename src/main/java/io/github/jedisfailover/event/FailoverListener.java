@@ -34,6 +34,14 @@ public interface FailoverListener {
   default void onWritesResumed(FailoverEvent.WritesResumed event) {}
 
   /**
+   * A new master lacks writes that this client has acknowledged, or may lack them. This needs
+   * {@code retryWrites}.
+   *
+   * @param report about how many, from when, and whether the loss is proven
+   */
+  default void onWritesLost(LostWrites report) {}
+
+  /**
    * A subscription is in force again.
    *
    * @param event where, and what may have been missed

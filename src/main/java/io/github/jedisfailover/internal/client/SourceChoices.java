@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
@@ -30,6 +31,8 @@ import redis.clients.jedis.JedisClientConfig;
 
 /** Where one builder's client learns who is master: exactly one way. Not thread-safe. */
 public final class SourceChoices {
+  private static final Log log = Log.of(SourceChoices.class);
+
   private static final int MAX_SENTINELS = 15;
 
   private final Map<Way, ClientRuntime.SourceChoice> chosen = new EnumMap<>(Way.class);
@@ -110,10 +113,17 @@ public final class SourceChoices {
         if (monitor.election() != ElectionMode.NODES) {
           return monitored(group, monitor, events, figures);
         }
-        return group.nodes().size() == 1
-            ? new SingleServerSource(group)
-            : new ElectionSource(
-                group, monitor, voters(group, sentinelConfig).login(), events, figures);
+        if (group.nodes().size() == 1) {
+          return new SingleServerSource(group);
+        }
+        MonitorConfig own = monitor.forClientWith(group.durability());
+        if (own.copies() != monitor.copies()) {
+          log.info(
+              "[{}] durability 'replicated' implies copies 1 for the whole group. A failover then needs every replica to respond, and waits for an operator if the master and a replica fail together",
+              group.clientName());
+        }
+        return new ElectionSource(
+            group, own, voters(group, sentinelConfig).login(), events, figures);
       }
 
       @Override

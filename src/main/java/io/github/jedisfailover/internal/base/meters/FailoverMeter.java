@@ -243,8 +243,13 @@ public enum FailoverMeter implements MeterDefinition {
       "jedis.failover.writes.discarded",
       Kind.COUNTER,
       "bytes",
-      "Upper bound of the unreplicated writes that were lost when a monitor demoted a former master",
+      "Replication data that a former master discarded when a monitor demoted it. They need not contain an acknowledged write",
       Tags.GROUP),
+  WRITES_LOST(
+      "jedis.failover.writes.lost",
+      Kind.COUNTER,
+      "writes",
+      "Estimate of this client's acknowledged writes that a new master provably lacks"),
   ELECTION_LEADER(
       "jedis.failover.election.leader",
       Kind.GAUGE,

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.runtime;
 
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.event.LostWrites;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -22,14 +23,26 @@ public final class EventDispatcher implements AutoCloseable {
 
   private final String owner;
   private final List<Receiver> receivers;
-  private final BlockingQueue<FailoverEvent> queue = new ArrayBlockingQueue<>(CAPACITY);
+  private final BlockingQueue<Delivery> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final AtomicLong dropped = new AtomicLong();
   private volatile boolean closed;
 
   /** Who hears, and its name for the log. */
-  private record Receiver(String name, Consumer<FailoverEvent> ear) {
+  private record Receiver(String name, Consumer<FailoverEvent> ear, Consumer<LostWrites> losses) {
     static Receiver of(FailoverListener listener) {
-      return new Receiver(listener.getClass().getName(), e -> e.deliverTo(listener));
+      return new Receiver(
+          listener.getClass().getName(), e -> e.deliverTo(listener), listener::onWritesLost);
+    }
+  }
+
+  /** A {@link FailoverEvent} or {@link LostWrites}. */
+  private record Delivery(Object event) {
+    void to(Receiver receiver) {
+      if (event instanceof LostWrites lost) {
+        receiver.losses().accept(lost);
+      } else {
+        receiver.ear().accept((FailoverEvent) event);
+      }
     }
   }
 
@@ -44,14 +57,23 @@ public final class EventDispatcher implements AutoCloseable {
 
   /** Never blocks. */
   public void publish(FailoverEvent event) {
-    if (!closed && !receivers.isEmpty() && !queue.offer(event)) {
+    offer(new Delivery(event));
+  }
+
+  /** Never blocks. Taps do not receive it. */
+  public void publish(LostWrites report) {
+    offer(new Delivery(report));
+  }
+
+  private void offer(Delivery delivery) {
+    if (!closed && !receivers.isEmpty() && !queue.offer(delivery)) {
       dropped.incrementAndGet();
     }
   }
 
   /** Hears every kind, also those that come with a later version. */
   public void addTap(Consumer<FailoverEvent> tap) {
-    receivers.add(new Receiver(tap.getClass().getName(), tap));
+    receivers.add(new Receiver(tap.getClass().getName(), tap, lost -> {}));
   }
 
   private void deliverAll() {
@@ -65,13 +87,13 @@ public final class EventDispatcher implements AutoCloseable {
     }
   }
 
-  private void deliver(FailoverEvent event) {
+  private void deliver(Delivery delivery) {
     for (Receiver receiver : receivers) {
       try {
-        receiver.ear().accept(event);
+        delivery.to(receiver);
       } catch (RuntimeException | Error e) { // of a missing optional library, say
         try {
-          log.warn("[{}] listener {} failed on {}", owner, receiver.name(), event, e);
+          log.warn("[{}] listener {} failed on {}", owner, receiver.name(), delivery.event(), e);
         } catch (RuntimeException | Error ignored) {
           // The other listeners still receive the event.
         }

@@ -37,7 +37,8 @@ final class Dump {
       ClientFigures figures,
       Parts parts,
       EventMemory events,
-      List<String> masterChanges) {
+      List<String> masterChanges,
+      List<String> lostWrites) {
     Dump dump = new Dump();
     dump.line("jedis-failover dump of client '" + health.client() + "' at " + health.at());
     dump.part("Versions", Versions.all());
@@ -58,6 +59,7 @@ final class Dump {
     dump.opinions(Opinions.of(parts.source()));
     dump.calls(parts.calls());
     dump.part("Last changes of the master, oldest first", masterChanges);
+    dump.part("Lost writes, oldest first", lostWrites);
     dump.part("Last write pause", events.lastWait().map(Dump::wait).stream().toList());
     dump.part(
         "Last events, oldest first", events.all().stream().map(e -> e.at() + " " + e).toList());

@@ -128,7 +128,7 @@ final class ForgottenConnections {
 
   private void discardAsOldAs(NodeConnection silent) {
     log.debug("discarding the connections to {}, because only a new one gets replies", node);
-    live.forgotten(silent);
+    live.distrust(silent.era());
     for (NodeConnection checked : checks.keySet()) {
       if (checked.era() != live.era()) {
         checks.computeIfPresent(

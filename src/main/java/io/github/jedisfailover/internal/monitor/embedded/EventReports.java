@@ -46,8 +46,7 @@ final class EventReports {
     } else if (action instanceof CoreAction.Discarded d) {
       meters.measured(FailoverMeter.WRITES_DISCARDED, d.bytes(), d.masterName());
       log.warn(
-          "[{}] Demoting former master {}: up to {} bytes of unreplicated writes and"
-              + " monitor messages are discarded (possible data loss)",
+          "[{}] Demoting former master {}, which discards up to {} bytes of its replication stream. These may be only monitor messages and unacknowledged writes. Clients with retryWrites report the acknowledged writes that they have lost",
           owner,
           d.old(),
           d.bytes());

@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.execution.failure.TooStaleExcepti
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.SharedCommands;
 import java.net.SocketTimeoutException;
@@ -86,6 +87,9 @@ final class BatchAttempt {
       } catch (RuntimeException e) {
         if (attempt.replies < attempt.sent) {
           connection.setBroken(); // the rest would be taken for the replies of the next borrower
+        }
+        if (e instanceof UnreadRequestException && attempt.sent == 1 && attempt.replies == 0) {
+          attempt.sent = 0; // The master has exited before it read the only command.
         }
         attempt.failure = rounds.plan().explained(e);
         attempt.doubt =

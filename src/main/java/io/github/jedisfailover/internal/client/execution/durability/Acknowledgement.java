@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.WritePromise;
@@ -43,7 +44,9 @@ final class Acknowledgement {
     this.context = context;
     this.connection = connection;
     this.wanted = wanted;
-    long copyMillis = context.config().copyTimeout().toMillis();
+    FailoverConfig config = context.config();
+    long copyMillis =
+        (context.failsFast() ? config.shortCopyTimeout() : config.copyTimeout()).toMillis();
     this.timeouts = WaitCommand.Timeouts.of(copyMillis, TimeUnit.NANOSECONDS.toMillis(leftNanos));
     this.pending = context.writes().waitCommand().ask(connection, traced, wanted, timeouts);
   }

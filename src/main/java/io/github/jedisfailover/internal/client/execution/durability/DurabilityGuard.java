@@ -171,7 +171,7 @@ public final class DurabilityGuard {
     return new Obstacle(kind, "the master is not protected. " + denial.text());
   }
 
-  /** A call that runs out of time is sent nevertheless, and keeps its {@code copyTimeout}. */
+  /** A call that runs out of time is sent nevertheless, and keeps time for its replicas. */
   private boolean awaitsReplicas(CallScope context, int copies, Deadline deadline) {
     FailoverConfig config = context.config();
     return Objects.requireNonNull(late.get())
@@ -181,7 +181,7 @@ public final class DurabilityGuard {
                 context.clock().nanos(),
                 config.callTimeout().toNanos())
         && !context.failsFast()
-        && deadline.leftNanos() > 2 * config.copyTimeout().toNanos();
+        && deadline.leftNanos() > 2 * config.shortCopyTimeout().toNanos();
   }
 
   private boolean mayDoWithoutLease(CallScope context) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.marking;
 
+import io.github.jedisfailover.event.LostWrites;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.Log;
@@ -10,13 +11,16 @@ import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -24,7 +28,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Deletes the marker keys that no call needs any more, at the current master. Deleting a key too
- * early can only turn a retry into an unknown outcome. Thread-safe.
+ * early can only turn a retry into an unknown outcome. Its thread also runs the {@link LossCheck},
+ * which must read a key before it is deleted. Thread-safe.
  */
 @NullMarked
 public final class MarkerCleanup implements AutoCloseable {
@@ -40,12 +45,20 @@ public final class MarkerCleanup implements AutoCloseable {
   private final MonotonicClock clock;
   private final DaemonThreads threads;
   private final Map<String, MarkerKey> keys = new ConcurrentHashMap<>();
+  private final ReentrantLock round = new ReentrantLock(); // It guards the next two fields.
+  private final LossCheck losses;
+  private @Nullable NodePool previousMaster;
   private volatile boolean closed;
 
-  public MarkerCleanup(RouteSource routes, MonotonicClock clock, DaemonThreads threads) {
+  public MarkerCleanup(
+      RouteSource routes,
+      MonotonicClock clock,
+      DaemonThreads threads,
+      Consumer<LostWrites> reports) {
     this.routes = routes;
     this.clock = clock;
     this.threads = threads;
+    losses = new LossCheck(threads.owner(), clock, reports);
   }
 
   public void start() {
@@ -59,6 +72,13 @@ public final class MarkerCleanup implements AutoCloseable {
     }
   }
 
+  /** Has the loss of the writes behind this new key reported. */
+  void audit(MarkerKey key) {
+    RouteTable<Lane> table = routes.table();
+    Lane master = table.master();
+    losses.add(key, master == null ? null : master.pool(), table.version().configEpoch());
+  }
+
   void forget(String name) {
     keys.remove(name);
   }
@@ -69,40 +89,60 @@ public final class MarkerCleanup implements AutoCloseable {
 
   private void run() {
     while (!closed && DaemonThreads.pause(INTERVAL_MILLIS)) {
-      deleteUnneeded();
+      runRound();
     }
   }
 
-  private void deleteUnneeded() {
+  private void runRound() {
+    round.lock();
+    try {
+      losses.sample();
+      RouteTable<Lane> table = routes.table();
+      Lane master = table.master();
+      NodePool before = previousMaster;
+      previousMaster = master == null ? null : master.pool();
+      // The last replies of a former master belong into the same report, so a new one waits a
+      // round.
+      if (master != null && (closed || before == null || before.equals(master.pool()))) {
+        checkAndDelete(master.pool(), table.version().configEpoch());
+      }
+    } catch (JedisException e) {
+      log.debug("[{}] cannot read or delete marker keys now", threads.owner(), e);
+    } finally {
+      round.unlock();
+    }
+  }
+
+  private void checkAndDelete(NodePool master, long epoch) {
     long now = clock.nanos();
     List<MarkerKey> unneeded =
         keys.values().stream().filter(key -> closed || key.release(now)).toList();
-    Lane master = routes.table().master();
-    if (unneeded.isEmpty() || master == null) {
+    if (unneeded.isEmpty() && !losses.isDue(master, epoch)) {
       return;
     }
+    NodeConnection pooled = master.tryBorrow(Duration.ZERO);
+    try (NodeConnection connection = pooled == null ? master.borrowExtra(() -> {}) : pooled) {
+      losses.run(master, epoch, connection);
+      if (!unneeded.isEmpty()) {
+        delete(unneeded, OwnCommands.pooled(master, connection, () -> 0));
+      }
+    }
+  }
+
+  private void delete(List<MarkerKey> unneeded, OwnCommands master) {
     CommandArguments delete = new CommandArguments(Protocol.Command.DEL);
     unneeded.forEach(key -> delete.add(key.name()));
-    try {
-      Object reply = send(master.pool(), delete);
-      if (!(reply instanceof JedisDataException error) || !isTemporary(error)) {
-        unneeded.forEach(key -> keys.remove(key.name(), key));
-      }
-    } catch (JedisException e) {
-      log.debug("[{}] cannot delete marker keys now", threads.owner(), e);
+    losses.deleted(unneeded, true); // The reply may be lost.
+    if (master.run(List.of(delete)).get(0) instanceof JedisDataException error
+        && isTemporary(error)) {
+      losses.deleted(unneeded, false);
+    } else {
+      unneeded.forEach(key -> keys.remove(key.name(), key));
     }
   }
 
   private static boolean isTemporary(JedisDataException error) {
     return ReplyEffect.isRefusal(error.getMessage()) || FailureClassifier.isOutOfSpace(error);
-  }
-
-  private static Object send(NodePool master, CommandArguments command) {
-    NodeConnection pooled = master.tryBorrow(Duration.ZERO);
-    try (NodeConnection connection = pooled == null ? master.borrowExtra(() -> {}) : pooled) {
-      return Objects.requireNonNull(
-          OwnCommands.pooled(master, connection, () -> 0).run(List.of(command)).get(0));
-    }
   }
 
   /** Tries briefly to delete all keys. Closing the pools afterwards ends that attempt. */
@@ -114,7 +154,7 @@ public final class MarkerCleanup implements AutoCloseable {
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
-      threads.start("markers-close", this::deleteUnneeded).join(CLOSE_MILLIS);
+      threads.start("markers-close", this::runRound).join(CLOSE_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (OutOfMemoryError e) {

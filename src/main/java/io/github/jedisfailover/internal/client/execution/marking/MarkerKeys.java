@@ -170,7 +170,9 @@ public final class MarkerKeys {
 
   private void adopt(String name, String runId, @Nullable Object expiry, long deadline) {
     if (expiry instanceof Long base && base > 0) {
-      current = register(name, runId, base, deadline);
+      MarkerKey key = register(name, runId, base, deadline);
+      cleanup.audit(key);
+      current = key;
     }
     long now = clock.nanos();
     pause = pause.afterCreation(runId, now);

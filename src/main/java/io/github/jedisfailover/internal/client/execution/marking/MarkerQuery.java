@@ -4,7 +4,9 @@ import io.github.jedisfailover.internal.client.execution.durability.MasterQuery;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.ServerIdentity.Instance;
 import io.github.jedisfailover.internal.client.pool.marker.Marker;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
@@ -21,6 +23,13 @@ public final class MarkerQuery {
    * @throws LeaseFailedException if the server cannot reply now
    */
   public static boolean isAbsent(Marker marker, NodeAddress node, NodeConnection connection) {
+    String runId = runId(node, connection);
+    return expiry(marker.key(), node, connection)
+        .filter(expiry -> marker.isAbsentAt(runId, expiry))
+        .isPresent();
+  }
+
+  static String runId(NodeAddress node, NodeConnection connection) {
     Instance instance = connection.server().instance();
     if (instance == null) {
       instance =
@@ -29,9 +38,14 @@ public final class MarkerQuery {
               .identify(
                   MarkerKeys.infoIn(MasterQuery.reply(node, connection, MarkerKeys.IDENTITY)));
     }
-    CommandArguments query =
-        new CommandArguments(Protocol.Command.PEXPIRETIME).add(marker.key().name());
+    return instance.runId();
+  }
+
+  /** Returns the reply to {@code PEXPIRETIME}, unless it is an error. */
+  static Optional<Long> expiry(MarkerKey key, NodeAddress node, NodeConnection connection) {
+    CommandArguments query = new CommandArguments(Protocol.Command.PEXPIRETIME).add(key.name());
     return MasterQuery.reply(node, connection, query) instanceof Long expiry
-        && marker.isAbsentAt(instance.runId(), expiry);
+        ? Optional.of(expiry)
+        : Optional.empty();
   }
 }

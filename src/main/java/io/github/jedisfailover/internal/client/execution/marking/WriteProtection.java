@@ -175,6 +175,14 @@ public final class WriteProtection {
     return call == null ? marker : call.marker();
   }
 
+  /** Records that the caller gets the replies to this many writes of the current attempt. */
+  public void acknowledged(int writes) {
+    Marker sent = marker();
+    if (sent != null) {
+      sent.acknowledged(writes);
+    }
+  }
+
   /** Ends the current attempt. */
   public void reset() {
     key = null;

@@ -36,7 +36,6 @@ public final class LiveConnections {
   private final AtomicInteger fullTimeouts = new AtomicInteger();
   private final AtomicInteger most = new AtomicInteger();
   private volatile int era;
-  private volatile int forgottenEra = -1;
   private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
   private final DialGate dials;
   private volatile InetSocketAddress reached; // null before the first connection
@@ -174,16 +173,6 @@ public final class LiveConnections {
     if (!checked.wasClosedByInterrupt()) {
       distrust(checked.era());
     }
-  }
-
-  /** Records that the network drops the packets of connections that are as old as this one. */
-  public void forgotten(NodeConnection silent) {
-    forgottenEra = Math.max(forgottenEra, silent.era());
-    distrust(silent.era());
-  }
-
-  public boolean isForgotten(NodeConnection connection) {
-    return connection.era() <= forgottenEra;
   }
 
   /** Discards the connections of this era without a check. */

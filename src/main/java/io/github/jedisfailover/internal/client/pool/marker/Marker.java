@@ -51,6 +51,13 @@ public final class Marker {
     }
   }
 
+  /** Records that the caller of this many writes in the batch gets their replies. */
+  public void acknowledged(int writes) {
+    if (writes > 0 && !refused) {
+      key.acknowledged().add(stamp, writes);
+    }
+  }
+
   /**
    * Returns whether the server is known not to have run it. The batch may have run nevertheless.
    */
