@@ -80,7 +80,20 @@ groups:
           summary: 'The master of {{ $labels.client }} has changed. If this was not a planned switchover, check the former master.'
           runbook: runbook.md#the-master-is-frozen
 
-      # The counter appears only with the first loss, which increase() would miss.
+      # These two counters appear only with their first value, which increase() would miss.
+      - alert: RedisWritesLost
+        expr: >-
+          sum by (client) (
+            jedis_failover_writes_lost_total
+            - (jedis_failover_writes_lost_total offset 10m
+               or 0 * jedis_failover_writes_lost_total)
+            > 0
+          )
+        labels: {severity: critical}
+        annotations:
+          summary: 'A failover has lost about {{ $value | humanize }} acknowledged writes of {{ $labels.client }}. The log names their period.'
+          runbook: runbook.md#writes-were-lost
+
       - alert: RedisWritesDiscarded
         expr: >-
           max by (group) (
@@ -90,7 +103,7 @@ groups:
           ) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Up to {{ $value | humanize1024 }}B of unreplicated writes were discarded when a former master of {{ $labels.group }} was demoted.'
+          summary: 'A former master of {{ $labels.group }} discarded up to {{ $value | humanize1024 }}B of its replication stream. These need not contain an acknowledged write.'
           runbook: runbook.md#two-masters
 
       - alert: RedisWritesUnknown

@@ -3,6 +3,8 @@ jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
   preset: recommended
+  # To keep acknowledged writes through any single failure, at the price of slower writes and less availability:
+  # durability: replicated
   user: app
   password: "{{appPassword}}"
   monitor-user: monitor
