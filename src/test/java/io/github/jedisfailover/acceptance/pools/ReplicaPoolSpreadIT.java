@@ -7,9 +7,11 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -62,6 +64,20 @@ class ReplicaPoolSpreadIT {
       stage.two.startAsReplicaOf(stage.master);
 
       await().until(() -> objectsAt(stage.two, pool) == OBJECTS / 2);
+    }
+  }
+
+  @Test
+  @Tag("client")
+  void aReplicaThatLimitsItsClientsCausesOneReconnection() {
+    try (JedisFailoverPool pool = pool()) {
+      int connected = Integer.parseInt(stage.two.info("clients").get("connected_clients"));
+      stage.two.command("CONFIG", "SET", "maxclients", Integer.toString(connected + 2));
+
+      await()
+          .during(Duration.ofSeconds(18))
+          .failFast(() -> pool.getCreatedCount() > 2 * OBJECTS)
+          .untilAsserted(() -> use(pool));
     }
   }
 

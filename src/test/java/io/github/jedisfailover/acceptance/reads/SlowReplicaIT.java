@@ -160,6 +160,35 @@ class SlowReplicaIT {
     }
   }
 
+  /** The key sends each large read to the same replica, where the quick reads wait behind it. */
+  @Test
+  void theReadsBehindALargeReplyAvoidNoReplica() throws Exception {
+    stage.master.command("EVAL", "for i = 1, 200000 do redis.call('hset', 'large', i, i) end", "0");
+    stage.syncReplicas();
+    try (RedisFailoverClient redis = stage.client()) {
+      read(1, 0, () -> redis.hgetAll("large"));
+      read(4, 20, () -> redis.get("key"));
+
+      assertNoneIsAvoided(SEVERAL_WINDOWS);
+    }
+  }
+
+  @Test
+  void aThreadThatAlternatesKindsOfReadsFindsTheSlowReplica() {
+    try (RedisFailoverClient redis = stage.client()) {
+      read(
+          1,
+          0,
+          () -> {
+            redis.get("key");
+            redis.lrange("list", 0, -1);
+          });
+      stage.two.slow(BUSY);
+
+      awaitSlow(redis, stage.two);
+    }
+  }
+
   @Test
   void saturationAvoidsNoReplica() throws Exception {
     try (RedisFailoverClient redis =

@@ -52,6 +52,15 @@ public final class SlowReplicaRule<N> {
       return new Counts(reads + other.reads, delayed + other.delayed);
     }
 
+    /**
+     * Discounts the delays that this client's large replies explain.
+     *
+     * @param busyShare the share of the window that the reads of those replies have taken
+     */
+    public Counts excusing(double busyShare) {
+      return new Counts(reads, Math.max(0, delayed - (long) Math.ceil(reads * busyShare)));
+    }
+
     public double share() {
       return reads == 0 ? 0 : Math.min(1, (double) delayed / reads);
     }

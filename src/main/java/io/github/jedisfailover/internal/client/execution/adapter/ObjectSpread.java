@@ -17,25 +17,30 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ObjectSpread {
-  /**
-   * Limits the reconnections that a node causes if it answers probes but fails other connections.
-   */
-  private static final long RETURN_NANOS = 5_000_000_000L;
+  private static final long FIRST_WAIT_NANOS = 5_000_000_000L;
+
+  /** A node can answer and still reject further connections, as it does at maxclients. */
+  private static final long LATER_WAIT_NANOS = 600_000_000_000L;
 
   private final MonotonicClock clock;
   private final AtomicLong generation = new AtomicLong();
   private final AtomicReference<List<Lane>> known = new AtomicReference<>(List.of());
 
   /** The topology may not show a short outage, or one that affects only this client. */
-  private final Map<NodePool, Long> missedAt = new ConcurrentHashMap<>();
+  private final Map<NodePool, Long> returnsAfter = new ConcurrentHashMap<>();
+
+  private volatile long lastReturnAt;
 
   ObjectSpread(MonotonicClock clock) {
     this.clock = clock;
+    lastReturnAt = clock.nanos() - LATER_WAIT_NANOS;
   }
 
   /** Records that an object was made elsewhere in this node's turn. */
   void missed(Lane node) {
-    missedAt.put(node.pool(), clock.nanos());
+    long now = clock.nanos();
+    boolean again = now - lastReturnAt < FIRST_WAIT_NANOS;
+    returnsAfter.putIfAbsent(node.pool(), now + (again ? LATER_WAIT_NANOS : FIRST_WAIT_NANOS));
   }
 
   /** Never blocks. */
@@ -43,22 +48,24 @@ final class ObjectSpread {
     List<Lane> before = known.get();
     if (!before.equals(inTurn) && known.compareAndSet(before, inTurn)) {
       List<NodePool> pools = inTurn.stream().map(Lane::pool).toList();
-      missedAt.keySet().retainAll(pools);
+      returnsAfter.keySet().retainAll(pools);
       if (pools.size() > 1 && !before.stream().map(Lane::pool).toList().containsAll(pools)) {
         generation.incrementAndGet();
       }
     }
-    if (!missedAt.isEmpty()) {
-      missedAt.forEach(this::noticeReturn);
+    if (!returnsAfter.isEmpty()) {
+      returnsAfter.forEach(this::noticeReturn);
     }
     return generation.get();
   }
 
-  private void noticeReturn(NodePool node, Long missed) {
-    if (clock.nanos() - missed >= RETURN_NANOS
+  private void noticeReturn(NodePool node, Long earliest) {
+    long now = clock.nanos();
+    if (now - earliest >= 0
         && node.probe().responds(0)
-        && node.evidence().heardAt() - missed >= RETURN_NANOS
-        && missedAt.remove(node, missed)) {
+        && node.evidence().heardAt() - earliest >= 0
+        && returnsAfter.remove(node, earliest)) {
+      lastReturnAt = now;
       generation.incrementAndGet();
     }
   }

@@ -145,19 +145,21 @@ public final class AttemptPlan {
 
   /** A quick read that has its reply shows the replica's round trip and its delays. */
   void measure(Lane lane, long attemptStart, @Nullable Object reply) {
-    if (isMeasured(lane)) {
-      context.routes().slowReplicas().answered(lane, attemptStart, reply);
+    if (read != null && mayLeave(lane)) {
+      context
+          .routes()
+          .slowReplicas()
+          .answered(lane, read.table().limitsReply(), attemptStart, reply);
     }
   }
 
   void measureFailure(Lane lane, long attemptStart, RuntimeException failure) {
-    if (isMeasured(lane) && FailureClassifier.isTimeout(failure)) {
+    if (read != null
+        && mayLeave(lane)
+        && read.table().limitsReply()
+        && FailureClassifier.isTimeout(failure)) {
       context.routes().slowReplicas().timedOut(lane, attemptStart);
     }
-  }
-
-  private boolean isMeasured(Lane lane) {
-    return read != null && mayLeave(lane) && read.table().limitsReply();
   }
 
   boolean needsRoleCheck(Lane lane) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ReadDelays {
   private final LongAdder reads = new LongAdder();
   private final LongAdder delayed = new LongAdder();
+  private final AtomicLong largeReplyNanos = new AtomicLong();
   private final AtomicLong trialDueAt = new AtomicLong();
   private volatile int trialTurn;
 
@@ -29,16 +30,20 @@ public final class ReadDelays {
     trialDueAt.set(now + SlowReplicaRule.trialPauseNanos(readNanos));
   }
 
+  void countLargeReply(long readNanos) {
+    largeReplyNanos.addAndGet(readNanos);
+  }
+
   long readsInWindow() {
     return reads.sum() - closedReads;
   }
 
-  SlowReplicaRule.Counts closeWindow() {
+  SlowReplicaRule.Counts closeWindow(long windowNanos) {
     SlowReplicaRule.Counts counts =
         new SlowReplicaRule.Counts(readsInWindow(), delayed.sum() - closedDelayed);
     closedReads += counts.reads();
     closedDelayed += counts.delayed();
-    return counts;
+    return counts.excusing((double) largeReplyNanos.getAndSet(0) / windowNanos);
   }
 
   /** Returns whether the read with this turn is the next trial. The node has delayed a read. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class SlowReplicas {
   private static final Log log = Log.of(SlowReplicas.class);
 
-  /** A replica that copies a larger reply may be silent because of that read itself. */
+  /** A replica that prepares a larger reply is silent because of this client. */
   private static final long LARGE_REPLY_BYTES = 64 << 10;
 
   private static final long LOG_PAUSE_NANOS = 60_000_000_000L;
@@ -53,21 +53,23 @@ public final class SlowReplicas {
     checkAt = windowStart;
   }
 
-  /** Records a quick read that a replica has answered. */
-  public void answered(Lane replica, long start, @Nullable Object reply) {
+  /** Records a read that a replica has answered. */
+  public void answered(Lane replica, boolean quick, long start, @Nullable Object reply) {
     long now = clock.nanos();
-    NodeEvidence evidence = replica.pool().evidence();
-    evidence.measured(now - start);
-    advance(now);
-    if (ReplySizes.of(reply) > LARGE_REPLY_BYTES) {
-      return;
-    }
-    if (now - start > SlowReplicaRule.DELAY_NANOS
-        && SlowReplicaRule.isDelayed(
-            evidence.silentNanosSince(start), evidence.roundTripNanos(), nearestNanos)) {
-      replica.delays().countDelayed(now, now - start);
-    } else {
-      replica.delays().count();
+    boolean late = now - start > SlowReplicaRule.DELAY_NANOS;
+    if (late && ReplySizes.of(reply) > LARGE_REPLY_BYTES) {
+      replica.delays().countLargeReply(now - start);
+    } else if (quick) {
+      NodeEvidence evidence = replica.pool().evidence();
+      evidence.measured(now - start);
+      advance(now);
+      if (late
+          && SlowReplicaRule.isDelayed(
+              evidence.silentNanosSince(start), evidence.roundTripNanos(), nearestNanos)) {
+        replica.delays().countDelayed(now, now - start);
+      } else {
+        replica.delays().count();
+      }
     }
   }
 
@@ -128,7 +130,7 @@ public final class SlowReplicas {
 
   private void closeWindow(List<Lane> lanes, long now) {
     Map<Lane, Counts> window = new HashMap<>();
-    lanes.forEach(lane -> window.put(lane, lane.delays().closeWindow()));
+    lanes.forEach(lane -> window.put(lane, lane.delays().closeWindow(now - windowStart)));
     Map<Lane, Comparison> before = slow;
     slow = rule.observe(window, now - windowStart);
     windowStart = now;

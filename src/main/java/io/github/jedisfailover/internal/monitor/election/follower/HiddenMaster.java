@@ -24,11 +24,15 @@ public final class HiddenMaster {
     if (record == null
         || context.now() - firstSurveyAt >= context.settings().downAfterMillis()
         || survey.reports.containsKey(record.master())
+        || context.configured(record).contains(record.master())
         || context.seedRoutes().contains(context.dialAddress(record.master()))) {
       return false;
     }
     List<NodeAddress> known = record.nodes().stream().map(context::dialAddress).toList();
+    // For other clients, such a route is only a former address, or a node's next one.
+    boolean hasOwnRoutes = !context.routes().map().routes().isEmpty();
     return context.seedRoutes().stream()
+        .filter(route -> hasOwnRoutes || context.routes().lookup().isLoopback(route))
         .anyMatch(route -> !known.contains(route) && survey.mayBeBlockedAt(route));
   }
 }

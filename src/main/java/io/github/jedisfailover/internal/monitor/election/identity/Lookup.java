@@ -44,7 +44,7 @@ public record Lookup(CoreInput.Seeds seeds, Map<String, String> hosts) {
     return ip == null ? address : new NodeAddress(ip, address.port());
   }
 
-  boolean isLoopback(NodeAddress address) {
+  public boolean isLoopback(NodeAddress address) {
     return IpText.isLoopback(resolve(address).host());
   }
 }

@@ -66,6 +66,30 @@ class MovedNodeSimulationTest {
         });
   }
 
+  /** The silent address is no forwarded port, behind which the master could be hidden. */
+  @Test
+  void aNewClientDoesNotWaitForTheNextAddressOfACrashedMaster() {
+    Scene.play(
+        new Setup(3, 0, 30_000, 1, 1, true, true, "", Setup.Naming.WITHOUT_ROLE),
+        s -> {
+          s.world.unreachableAfter = 3_000;
+          SimClient former = s.startLeader();
+          s.clock.run(3_000);
+          former.crash(true);
+          SimNode old = s.node(0);
+          s.crash(old);
+          SimNode next = new Moves(s.world).move(old, s.world.addVacancy());
+          next.start(0);
+          next.stoppedUntil = s.clock.now + 20_000;
+
+          SimClient client = s.startClient();
+          s.clock.run(10_000);
+
+          assertThat(client.hasWritableMaster()).isTrue();
+          s.clock.run(15_000);
+        });
+  }
+
   /** The writer still reaches all registers, so only a commit can end its lease. */
   private static void abandonMaster(Scene s, boolean keepsReplica) {
     SimClient leader = s.startLeader();
