@@ -68,7 +68,7 @@ class MovedNodeSimulationTest {
 
   /** The silent address is no forwarded port, behind which the master could be hidden. */
   @Test
-  void aNewClientDoesNotWaitForTheNextAddressOfACrashedMaster() {
+  void aNewClientLeadsWhileTheNextAddressOfACrashedMasterIsSilent() {
     Scene.play(
         new Setup(3, 0, 30_000, 1, 1, true, true, "", Setup.Naming.WITHOUT_ROLE),
         s -> {
@@ -83,10 +83,10 @@ class MovedNodeSimulationTest {
           next.stoppedUntil = s.clock.now + 20_000;
 
           SimClient client = s.startClient();
-          s.clock.run(10_000);
+          s.clock.run(1_000);
 
-          assertThat(client.hasWritableMaster()).isTrue();
-          s.clock.run(15_000);
+          assertThat(client.status.leads()).isTrue();
+          s.clock.run(25_000);
         });
   }
 

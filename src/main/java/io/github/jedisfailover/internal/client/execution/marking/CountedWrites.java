@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.routing.retry;
+package io.github.jedisfailover.internal.client.execution.marking;
 
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
