@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param client the name of the client
  * @param at when the loss was found
  * @param master the master that lacks the writes
- * @param writes an estimate of their number, which includes writes that changed nothing
+ * @param writes an estimate of the number of commands, including those that changed nothing
  * @param from the writes were acknowledged after this time
  * @param until the writes were acknowledged before this time
  * @param proven whether the master provably lacks at least one of them. If {@code false}, it only
