@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -169,7 +170,21 @@ class SlowReplicaIT {
       read(1, 0, () -> redis.hgetAll("large"));
       read(4, 20, () -> redis.get("key"));
 
-      assertNoneIsAvoided(SEVERAL_WINDOWS);
+      // The shares can differ, because reads also pass over a replica while it fails a probe.
+      assertNoneIsSlow(SEVERAL_WINDOWS);
+    }
+  }
+
+  @Test
+  void largeRepliesThatOnlyWaitForASlowReplicaDoNotExcuseIt() {
+    stage.master.command("SETRANGE", "large", "100000", "end");
+    stage.syncReplicas();
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.settings(Map.of("preset", "recommended")))) {
+      read(64, 40, () -> redis.get(ThreadLocalRandom.current().nextInt(20) == 0 ? "large" : "key"));
+      stage.two.slow(Duration.ofMillis(100));
+
+      awaitSlow(redis, stage.two);
     }
   }
 
@@ -200,6 +215,11 @@ class SlowReplicaIT {
   }
 
   private void assertNoneIsAvoided(Duration time) throws Exception {
+    assertNoneIsSlow(time);
+    assertThat((double) stage.two.calls("get") / stage.one.calls("get")).isBetween(0.9, 1.1);
+  }
+
+  private void assertNoneIsSlow(Duration time) throws Exception {
     await()
         .during(time)
         .atMost(time.plus(Waits.DEFAULT))
@@ -207,7 +227,6 @@ class SlowReplicaIT {
         .until(() -> true);
     stopReading();
     assertThat(stage.one.calls("get")).isGreaterThan(20);
-    assertThat((double) stage.two.calls("get") / stage.one.calls("get")).isBetween(0.9, 1.1);
   }
 
   private void read(int threads, int pauseMillis, Runnable call) {

@@ -46,19 +46,25 @@ public final class SlowReplicaRule<N> {
   private static final long SHORTEST_TRIAL_PAUSE_NANOS = 250_000_000;
   private static final long LONGEST_TRIAL_PAUSE_NANOS = 4 * WINDOW_NANOS;
 
-  /** The quick reads that a replica has served, and how many of them were delayed. */
-  public record Counts(long reads, long delayed) {
-    Counts plus(Counts other) {
-      return new Counts(reads + other.reads, delayed + other.delayed);
+  /** A server needs at most about this long for each byte of a reply with many small elements. */
+  private static final long NANOS_PER_BYTE = 25;
+
+  /**
+   * The quick reads that a replica has served, and how many of them were delayed.
+   *
+   * @param excused how many delays this client's own large replies can explain
+   */
+  public record Counts(long reads, long delayed, long excused) {
+    public Counts(long reads, long delayed) {
+      this(reads, delayed, 0);
     }
 
-    /**
-     * Discounts the delays that this client's large replies explain.
-     *
-     * @param busyShare the share of the window that the reads of those replies have taken
-     */
-    public Counts excusing(double busyShare) {
-      return new Counts(reads, Math.max(0, delayed - (long) Math.ceil(reads * busyShare)));
+    Counts plus(Counts other) {
+      return new Counts(reads + other.reads, delayed + other.delayed, excused + other.excused);
+    }
+
+    Counts unexplained() {
+      return new Counts(reads, Math.max(0, delayed - excused));
     }
 
     public double share() {
@@ -106,6 +112,13 @@ public final class SlowReplicaRule<N> {
         > Math.max(DELAY_NANOS, nearestNanos);
   }
 
+  /**
+   * Returns how long a large reply can have occupied its replica. The rest of the read has waited.
+   */
+  public static long busyNanos(long replyBytes, long readNanos) {
+    return Math.min(readNanos, replyBytes * NANOS_PER_BYTE);
+  }
+
   /** Returns the time until the next trial, so that trials take little of a thread's time. */
   public static long trialPauseNanos(long lastReadNanos) {
     return Math.max(
@@ -133,7 +146,7 @@ public final class SlowReplicaRule<N> {
         (own, ofOwn) ->
             window.forEach(
                 (other, ofOther) ->
-                    add(new Pair<>(own, other), new Comparison(ofOwn, ofOther, 1))));
+                    add(new Pair<>(own, other), new Comparison(ofOwn.unexplained(), ofOther, 1))));
     untilReview.replaceAll((replica, left) -> left - nanos);
     Set<N> before = Set.copyOf(slow.keySet());
     for (N replica : present) {

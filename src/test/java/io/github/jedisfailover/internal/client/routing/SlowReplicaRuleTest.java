@@ -101,6 +101,14 @@ class SlowReplicaRuleTest {
   }
 
   @Test
+  void delaysBehindLargeRepliesCountAgainstNeitherReplica() {
+    Counts explained = new Counts(50, 40, 40);
+    for (int i = 0; i < 10; i++) {
+      assertThat(observe(explained, i < 5 ? QUICK : DELAYED)).isEmpty();
+    }
+  }
+
+  @Test
   void fewReadsNeedMoreWindows() {
     for (int i = 0; i < 3; i++) {
       assertThat(observe(new Counts(3, 3), new Counts(3, 0))).isEmpty();

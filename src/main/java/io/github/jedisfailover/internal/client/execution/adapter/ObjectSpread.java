@@ -20,27 +20,35 @@ final class ObjectSpread {
   private static final long FIRST_WAIT_NANOS = 5_000_000_000L;
 
   /** A node can answer and still reject further connections, as it does at maxclients. */
-  private static final long LATER_WAIT_NANOS = 600_000_000_000L;
+  private static final int BACKOFF = 8;
+
+  private static final long LONGEST_WAIT_NANOS = 600_000_000_000L;
 
   private final MonotonicClock clock;
   private final AtomicLong generation = new AtomicLong();
   private final AtomicReference<List<Lane>> known = new AtomicReference<>(List.of());
 
   /** The topology may not show a short outage, or one that affects only this client. */
-  private final Map<NodePool, Long> returnsAfter = new ConcurrentHashMap<>();
+  private final Map<NodePool, Wait> missing = new ConcurrentHashMap<>();
 
-  private volatile long lastReturnAt;
+  /** The last wait of each node that has returned. */
+  private final Map<NodePool, Wait> ended = new ConcurrentHashMap<>();
+
+  private record Wait(long nanos, long until) {}
 
   ObjectSpread(MonotonicClock clock) {
     this.clock = clock;
-    lastReturnAt = clock.nanos() - LATER_WAIT_NANOS;
   }
 
   /** Records that an object was made elsewhere in this node's turn. */
   void missed(Lane node) {
     long now = clock.nanos();
-    boolean again = now - lastReturnAt < FIRST_WAIT_NANOS;
-    returnsAfter.putIfAbsent(node.pool(), now + (again ? LATER_WAIT_NANOS : FIRST_WAIT_NANOS));
+    Wait last = ended.get(node.pool());
+    long nanos =
+        last != null && now - last.until < FIRST_WAIT_NANOS
+            ? Math.min(LONGEST_WAIT_NANOS, BACKOFF * last.nanos)
+            : FIRST_WAIT_NANOS;
+    missing.putIfAbsent(node.pool(), new Wait(nanos, now + nanos));
   }
 
   /** Never blocks. */
@@ -48,24 +56,25 @@ final class ObjectSpread {
     List<Lane> before = known.get();
     if (!before.equals(inTurn) && known.compareAndSet(before, inTurn)) {
       List<NodePool> pools = inTurn.stream().map(Lane::pool).toList();
-      returnsAfter.keySet().retainAll(pools);
+      missing.keySet().retainAll(pools);
+      ended.keySet().retainAll(pools);
       if (pools.size() > 1 && !before.stream().map(Lane::pool).toList().containsAll(pools)) {
         generation.incrementAndGet();
       }
     }
-    if (!returnsAfter.isEmpty()) {
-      returnsAfter.forEach(this::noticeReturn);
+    if (!missing.isEmpty()) {
+      missing.forEach(this::noticeReturn);
     }
     return generation.get();
   }
 
-  private void noticeReturn(NodePool node, Long earliest) {
+  private void noticeReturn(NodePool node, Wait wait) {
     long now = clock.nanos();
-    if (now - earliest >= 0
+    if (now - wait.until >= 0
         && node.probe().responds(0)
-        && node.evidence().heardAt() - earliest >= 0
-        && returnsAfter.remove(node, earliest)) {
-      lastReturnAt = now;
+        && node.evidence().heardAt() - wait.until >= 0
+        && missing.remove(node, wait)) {
+      ended.put(node, new Wait(wait.nanos, now));
       generation.incrementAndGet();
     }
   }

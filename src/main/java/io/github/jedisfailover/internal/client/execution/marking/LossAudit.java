@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which marker keys a master must be asked for, and what its replies show about lost
  * writes. Each write is reported once. Pure, and not thread-safe.
  *
- * <p>A key is remembered until it would have expired, also after its deletion. That deletion may
- * have reached only a master that was already partitioned.
+ * <p>A key is remembered until it can have expired, also after its deletion. That deletion may have
+ * reached only a master that was already partitioned.
  */
 @NullMarked
 final class LossAudit {
@@ -68,7 +68,7 @@ final class LossAudit {
 
   /** Must precede each decision, and be repeated as often as periods are to be told apart. */
   void sample(long now) {
-    entries.removeIf(entry -> entry.deleted && now - entry.addedAt > LIFETIME_NANOS);
+    entries.removeIf(entry -> now - entry.addedAt > LIFETIME_NANOS);
     entries.forEach(entry -> entry.stamp = entry.key.acknowledged().sample(now));
   }
 

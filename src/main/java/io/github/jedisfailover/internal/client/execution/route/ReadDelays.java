@@ -30,8 +30,8 @@ public final class ReadDelays {
     trialDueAt.set(now + SlowReplicaRule.trialPauseNanos(readNanos));
   }
 
-  void countLargeReply(long readNanos) {
-    largeReplyNanos.addAndGet(readNanos);
+  void countLargeReply(long bytes, long readNanos) {
+    largeReplyNanos.addAndGet(SlowReplicaRule.busyNanos(bytes, readNanos));
   }
 
   long readsInWindow() {
@@ -39,11 +39,14 @@ public final class ReadDelays {
   }
 
   SlowReplicaRule.Counts closeWindow(long windowNanos) {
+    long count = readsInWindow();
+    double busyShare = (double) largeReplyNanos.getAndSet(0) / windowNanos;
     SlowReplicaRule.Counts counts =
-        new SlowReplicaRule.Counts(readsInWindow(), delayed.sum() - closedDelayed);
+        new SlowReplicaRule.Counts(
+            count, delayed.sum() - closedDelayed, (long) Math.ceil(count * busyShare));
     closedReads += counts.reads();
     closedDelayed += counts.delayed();
-    return counts.excusing((double) largeReplyNanos.getAndSet(0) / windowNanos);
+    return counts;
   }
 
   /** Returns whether the read with this turn is the next trial. The node has delayed a read. */

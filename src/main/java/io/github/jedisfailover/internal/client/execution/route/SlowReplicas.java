@@ -57,8 +57,9 @@ public final class SlowReplicas {
   public void answered(Lane replica, boolean quick, long start, @Nullable Object reply) {
     long now = clock.nanos();
     boolean late = now - start > SlowReplicaRule.DELAY_NANOS;
-    if (late && ReplySizes.of(reply) > LARGE_REPLY_BYTES) {
-      replica.delays().countLargeReply(now - start);
+    long bytes = late ? ReplySizes.of(reply) : 0;
+    if (bytes > LARGE_REPLY_BYTES) {
+      replica.delays().countLargeReply(bytes, now - start);
     } else if (quick) {
       NodeEvidence evidence = replica.pool().evidence();
       evidence.measured(now - start);

@@ -103,9 +103,8 @@ class LossAuditTest {
   }
 
   @Test
-  void aDeletedKeyIsForgottenWhenItWouldHaveExpired() {
+  void aKeyThatCanHaveExpiredIsForgotten() {
     write(key, 3);
-    audit.deleted(List.of(key), true);
     audit.sample(MarkerKey.TTL_MILLIS * 1_000_000 + 1);
 
     assertThat(audit.hasWrites()).isFalse();
