@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Response;
 
 /** The master is killed while unread writes are in its socket buffers. */
 class UnreadWritesIT {
@@ -42,6 +45,30 @@ class UnreadWritesIT {
         assertThat(write.get(1, TimeUnit.MINUTES)).isBetween(1L, (long) CALLERS);
       }
       assertThat(redis.get("n")).isEqualTo("" + CALLERS);
+    }
+  }
+
+  @Test
+  void anUnreadPipelineOfOneCommandIsAppliedOnceOnTheNewMaster() throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      stage.warmUpTrusted(redis, 1);
+      stage.master.freeze();
+      Future<Long> write = stage.callers.submit(() -> incrementInPipeline(redis));
+      stage.callers.stayBlocked(write);
+      stage.master.kill();
+      stage.callers.stayBlocked(write);
+      stage.switchToOne();
+
+      assertThat(Waits.resultOf(write)).isOne();
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    }
+  }
+
+  private static long incrementInPipeline(RedisFailoverClient redis) {
+    try (AbstractPipeline pipeline = redis.pipelined()) {
+      Response<Long> count = pipeline.incr("n");
+      pipeline.sync();
+      return count.get();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.acceptance.stalls;
 
 import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.SOCKET_TIMEOUT;
 import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +10,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -17,21 +19,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A firewall drops the requests on open connections, so waiting for their replies is pointless. */
+/**
+ * Open connections deliver no requests, while new ones work. A client cannot tell a firewall that
+ * has forgotten them from TCP's backoff after a short partition.
+ */
 @NeedsRedis7("PEXPIRETIME")
 class ForgottenWritesIT {
   private final StallStage stage = new StallStage();
   private final AtomicInteger table = new AtomicInteger();
   private final AtomicBoolean dropsNextMarker = new AtomicBoolean();
+  private final AtomicBoolean retransmits = new AtomicBoolean();
+  private final CompletableFuture<Void> backoff = new CompletableFuture<>();
   private final TcpServer firewall = new TcpServer(this::relay);
 
   @AfterEach
   void close() {
+    backoff.complete(null);
     firewall.close();
     stage.close();
   }
@@ -48,6 +57,10 @@ class ForgottenWritesIT {
             && dropsNextMarker.getAndSet(false)) {
           known = -1;
         }
+        if (known != table.get() && retransmits.get()) {
+          backoff.join();
+          known = table.get();
+        }
         if (known == table.get()) {
           server.getOutputStream().write(buffer, 0, count);
         }
@@ -55,18 +68,43 @@ class ForgottenWritesIT {
     }
   }
 
-  @Test
-  void theConnectionCheckEndsTheWaitOfASingleCaller() {
+  /** Returns callers whose client can check another connection while their write waits. */
+  private List<Caller> checkingCallers() {
     stage.reachMasterThrough(firewall.address());
     List<Caller> callers =
         new ArrayList<>(stage.callers("spare", RETRYING, path -> !path.isTransaction()));
     callers.forEach(caller -> FaultStage.warmUp(caller.redis(), 3));
     callers.addAll(stage.callers("multiplexed", RETRYING, WritePath::isShared));
     stage.warmUp();
+    return callers;
+  }
+
+  @Test
+  void aWriteOutlastsTheBackoffAfterAShortPartition() {
+    List<Caller> callers = checkingCallers();
+    retransmits.set(true);
     table.incrementAndGet();
 
-    Writes.start(callers).assertUnknown();
+    Writes writes = Writes.start(callers);
+    // The check begins after one socket timeout, and finds that only new connections work.
+    writes.assertWaitingFor(SOCKET_TIMEOUT.multipliedBy(5).dividedBy(2));
+    backoff.complete(null);
 
+    writes.assertCounted(1, stage.master);
+  }
+
+  @Test
+  void behindAFirewallAWriteWaitsForItsCallTimeoutAndTheNextOneSucceeds() {
+    List<Caller> callers = checkingCallers();
+    Duration callTimeout = SOCKET_TIMEOUT.multipliedBy(3);
+    callers.forEach(caller -> caller.redis().settings().callTimeout(callTimeout));
+    table.incrementAndGet();
+
+    Writes dropped = Writes.start(callers);
+    dropped.assertUnknown();
+    dropped.assertFailedAfter(callTimeout);
+
+    callers.forEach(caller -> caller.redis().settings().callTimeout(Waits.NEVER_EXPIRES));
     Writes.start(callers).assertCounted(1, stage.master);
   }
 
