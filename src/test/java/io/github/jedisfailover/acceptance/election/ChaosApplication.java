@@ -5,6 +5,8 @@ import io.github.jedisfailover.acceptance.election.ChaosWrite.Command;
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.event.LostWrites;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
@@ -25,7 +27,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The program of each JVM in {@link ElectionChaosIT}. It makes paced writes, prints the outcome of
- * each one, and answers any request with its {@link Status}.
+ * each one and every proven loss, and answers any request with its {@link Status}.
  */
 final class ChaosApplication {
   /** Empty if the setting is not used. */
@@ -74,6 +76,15 @@ final class ChaosApplication {
     }
   }
 
+  private static final class LossPrinter implements FailoverListener {
+    @Override
+    public void onWritesLost(LostWrites report) {
+      if (report.proven()) {
+        System.out.println(ChaosLoss.of(report).toLine());
+      }
+    }
+  }
+
   private ChaosApplication(String name, String... nodes) {
     client =
         RedisFailoverClient.builder()
@@ -89,6 +100,7 @@ final class ChaosApplication {
                     : FailoverMetrics.NONE)
             .settings(RECOMMENDED ? Map.of() : Map.of("callTimeout", "5s"))
             .startTimeout(Duration.ofMinutes(5))
+            .listener(new LossPrinter())
             .jmx(false)
             .build();
   }
@@ -155,16 +167,19 @@ final class ChaosApplication {
       String key = writer + ":key:" + turn;
       boolean plain = !PRESET || turn % 3 == 0;
       boolean byDigest = turn % 3 == 2;
+      boolean created =
+          call(
+              Command.INCR,
+              key,
+              turn,
+              () -> plain ? client.incr(key) : script(byDigest, key, "INCR"));
+      // Without a write in between, the loss of both a key and its removal would leave no trace.
       call(
           Command.RPUSH,
           list,
           turn,
           () -> plain ? client.rpush(list, element) : script(byDigest, list, "RPUSH", element));
-      if (!call(
-          Command.INCR,
-          key,
-          turn,
-          () -> plain ? client.incr(key) : script(byDigest, key, "INCR"))) {
+      if (!created) {
         continue;
       }
       if (turn % 2 == 0) {
@@ -193,9 +208,11 @@ final class ChaosApplication {
     ChaosWrite write;
     try {
       String reply = Long.toString(call.getAsLong());
-      write = new ChaosWrite(command, key, turn, begin, Outcome.ACKNOWLEDGED, reply);
+      write =
+          new ChaosWrite(command, key, turn, begin, System.nanoTime(), Outcome.ACKNOWLEDGED, reply);
     } catch (RuntimeException e) {
-      write = new ChaosWrite(command, key, turn, begin, outcome(e), e.toString());
+      write =
+          new ChaosWrite(command, key, turn, begin, System.nanoTime(), outcome(e), e.toString());
     }
     System.out.println(write);
     return write.isAcknowledged();

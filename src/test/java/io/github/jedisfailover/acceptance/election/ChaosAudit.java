@@ -22,6 +22,7 @@ import redis.clients.jedis.Response;
 final class ChaosAudit {
   private static final long NO_EXPIRY = -1;
   private static final int TIMEOUT_MILLIS = 10_000;
+  private static final int CALLS_PER_TURN = 3;
   private static final boolean DURABLE = ChaosApplication.DURABILITY == Durability.REPLICATED;
 
   private ChaosAudit() {}
@@ -51,6 +52,37 @@ final class ChaosAudit {
         .filter(write -> write.outcome() == Outcome.UNEXPECTED)
         .forEach(write -> violations.add("unexpected exception: " + write));
     return violations;
+  }
+
+  /** Counts the calls that the report covers and that the node lacks. */
+  static long lostCalls(ChaosLoss report, List<ChaosWrite> writes, NodeAddress node) {
+    Map<String, List<ChaosWrite>> turns =
+        writes.stream().collect(Collectors.groupingBy(ChaosWrite::turnId));
+    try (Jedis jedis = new Jedis(node.host(), node.port(), TIMEOUT_MILLIS)) {
+      return writes.stream()
+          .filter(report::covers)
+          .filter(write -> isLost(write, turns.get(write.turnId()), jedis))
+          .count();
+    }
+  }
+
+  /** A removal that found no key has changed nothing, so the data cannot refute its loss. */
+  private static boolean isLost(ChaosWrite write, List<ChaosWrite> turn, Jedis jedis) {
+    return switch (write.command()) {
+      case RPUSH -> jedis.lpos(write.key(), Long.toString(write.turn())) == null;
+      case INCR -> !jedis.exists(write.key()) && !wasSeen(turn);
+      case DEL, PEXPIRE -> "0".equals(write.detail()) || jedis.pttl(write.key()) == NO_EXPIRY;
+    };
+  }
+
+  /**
+   * Whether a removal has found the key of this turn. If both were lost, so was the {@code RPUSH}
+   * between them, which shows that loss only if it was acknowledged.
+   */
+  private static boolean wasSeen(List<ChaosWrite> turn) {
+    return turn.size() == CALLS_PER_TURN
+        && turn.stream().allMatch(ChaosWrite::isAcknowledged)
+        && "1".equals(turn.get(CALLS_PER_TURN - 1).detail());
   }
 
   private static void checkList(

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.acceptance.election;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +12,8 @@ enum ChaosFault {
   KILL_REPLICA(Trait.NODE, Trait.LOSES_DATA),
   /** A supervisor restarts the master at once, empty or from an old snapshot. */
   RESTART_MASTER(Trait.NODE, Trait.LOSES_DATA),
+  /** The master crashes after it has acknowledged writes that no replica has received. */
+  KILL_MASTER_AHEAD_OF_REPLICAS(Trait.NODE, Trait.LOSES_DATA, Trait.PARTITION, Trait.ASYNC_ONLY),
   FREEZE_MASTER(Trait.NODE),
   FREEZE_REPLICA(Trait.NODE),
   ISOLATE_MASTER(Trait.NODE, Trait.PARTITION),
@@ -40,7 +44,9 @@ enum ChaosFault {
     LOSES_DATA,
     PARTITION,
     /** No write can be expected to succeed while the fault lasts. */
-    BLOCKS_WRITES
+    BLOCKS_WRITES,
+    /** The fault needs writes that wait for no replica, so it is never drawn at random. */
+    ASYNC_ONLY
   }
 
   private final Set<Trait> traits;
@@ -58,6 +64,7 @@ enum ChaosFault {
       case KILL_MASTER -> targets.master().kill();
       case KILL_REPLICA -> targets.replica().kill();
       case RESTART_MASTER -> restart(targets.master());
+      case KILL_MASTER_AHEAD_OF_REPLICAS -> killAheadOfReplicas(stage, targets.master());
       case FREEZE_MASTER -> targets.master().freeze();
       case FREEZE_REPLICA -> targets.replica().freeze();
       case ISOLATE_MASTER -> stage.partition().around(targets.master().address().host());
@@ -85,6 +92,14 @@ enum ChaosFault {
   private static void restart(RedisNode node) {
     node.kill();
     ChaosStage.restart(node);
+  }
+
+  private static void killAheadOfReplicas(ChaosStage stage, RedisNode master) {
+    cutFromOtherNodes(stage, master);
+    long cut = System.nanoTime();
+    await("a write of each application")
+        .until(() -> stage.jvms().stream().allMatch(jvm -> jvm.hasWrittenSince(cut)));
+    master.kill();
   }
 
   private static void freeze(ChaosJvm jvm) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ final class ChaosJvm implements AutoCloseable {
   private final Consumer<ChaosWrite> writes;
   private final AtomicLong acknowledgedBegin = new AtomicLong(System.nanoTime());
   private final AtomicLong absentRetries = new AtomicLong();
+  private final List<ChaosLoss> losses = new CopyOnWriteArrayList<>();
   private ServingJvm jvm;
   private int starts;
   private boolean killed = true;
@@ -70,6 +72,10 @@ final class ChaosJvm implements AutoCloseable {
       absentRetries.incrementAndGet();
       return;
     }
+    if (line.startsWith(ChaosLoss.PREFIX)) {
+      losses.add(ChaosLoss.parse(line));
+      return;
+    }
     ChaosWrite write = ChaosWrite.parse(line);
     writes.accept(write);
     if (write.isAcknowledged()) {
@@ -97,6 +103,11 @@ final class ChaosJvm implements AutoCloseable {
 
   long absentRetries() {
     return absentRetries.get();
+  }
+
+  /** Returns the proven reports of this JVM and of those that it has replaced. */
+  List<ChaosLoss> losses() {
+    return List.copyOf(losses);
   }
 
   int starts() {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.acceptance.election;
 
 import io.github.jedisfailover.acceptance.election.ChaosFault.Trait;
+import io.github.jedisfailover.config.Durability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,8 @@ record ChaosRound(
   /**
    * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
    * replaces all JVMs. With the preset or {@code unreachableAfter}, the second loses the master's
-   * host. With {@code recommended}, the third freezes the master until it is replaced.
+   * host. With {@code recommended}, the third freezes the master until it is replaced. With {@code
+   * async}, the fourth loses acknowledged writes.
    */
   static ChaosRound draw(int number, Random random, boolean partitions) {
     boolean snapshot = random.nextInt(4) == 0;
@@ -42,8 +44,15 @@ record ChaosRound(
     if (number % 10 == 3 && ChaosApplication.RECOMMENDED) {
       return new ChaosRound(List.of(ChaosFault.FREEZE_MASTER), 0, 0, true, snapshot);
     }
+    if (number % 10 == 4 && losesWrites(partitions)) {
+      List<ChaosFault> crash = List.of(ChaosFault.KILL_MASTER_AHEAD_OF_REPLICAS);
+      return new ChaosRound(crash, 0, 0, true, snapshot);
+    }
     List<ChaosFault> possible =
-        Stream.of(ChaosFault.values()).filter(f -> partitions || !f.has(Trait.PARTITION)).toList();
+        Stream.of(ChaosFault.values())
+            .filter(f -> !f.has(Trait.ASYNC_ONLY))
+            .filter(f -> partitions || !f.has(Trait.PARTITION))
+            .toList();
     List<ChaosFault> faults = new ArrayList<>();
     faults.add(number % 10 == 5 ? ChaosFault.REPLACE_ALL_JVMS : any(possible, f -> true, random));
     if (random.nextInt(5) > 0) {
@@ -64,6 +73,11 @@ record ChaosRound(
     int holdMillis = random.nextInt(detectsLostHosts ? 6_000 : 3_000);
     return new ChaosRound(
         faults, gapMillis, holdMillis, random.nextInt(3) > 0 && tolerated, snapshot);
+  }
+
+  /** Whether one of every ten rounds loses acknowledged writes. */
+  static boolean losesWrites(boolean partitions) {
+    return partitions && ChaosApplication.DURABILITY == Durability.ASYNC;
   }
 
   private static ChaosFault any(List<ChaosFault> all, Predicate<ChaosFault> fits, Random random) {

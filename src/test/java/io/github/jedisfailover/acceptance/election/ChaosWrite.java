@@ -5,10 +5,17 @@ package io.github.jedisfailover.acceptance.election;
  *
  * @param turn numbers the writes of one thread, and is the element that {@code RPUSH} appends
  * @param beginNanos from {@link System#nanoTime()}, which all processes share on Linux
+ * @param endNanos when the caller had the outcome
  * @param detail the reply or the exception
  */
 record ChaosWrite(
-    Command command, String key, long turn, long beginNanos, Outcome outcome, String detail) {
+    Command command,
+    String key,
+    long turn,
+    long beginNanos,
+    long endNanos,
+    Outcome outcome,
+    String detail) {
   /** {@code RPUSH} extends a list. {@code INCR} creates a key, and the others remove that key. */
   enum Command {
     RPUSH,
@@ -26,14 +33,25 @@ record ChaosWrite(
   }
 
   static ChaosWrite parse(String line) {
-    String[] words = line.split(" ", 6);
+    String[] words = line.split(" ", 7);
     return new ChaosWrite(
         Command.valueOf(words[0]),
         words[1],
         Long.parseLong(words[2]),
         Long.parseLong(words[3]),
-        Outcome.valueOf(words[4]),
-        words[5]);
+        Long.parseLong(words[4]),
+        Outcome.valueOf(words[5]),
+        words[6]);
+  }
+
+  /** Returns the name of the JVM, with which each of its keys begins. */
+  String client() {
+    return key.substring(0, key.indexOf(':'));
+  }
+
+  /** Identifies the writes of one thread in one turn. */
+  String turnId() {
+    return key.substring(0, key.indexOf(':', key.indexOf(':') + 1)) + ":" + turn;
   }
 
   boolean isAcknowledged() {
@@ -48,6 +66,7 @@ record ChaosWrite(
         key,
         Long.toString(turn),
         Long.toString(beginNanos),
+        Long.toString(endNanos),
         outcome.name(),
         detail.replace('\n', ' '));
   }

@@ -4,19 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.RedisBinary;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Seeds;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +52,10 @@ import redis.clients.jedis.exceptions.JedisException;
  * enables that setting, and {@code -Dchaos.retryWrites} overrides it. With {@code
  * -Dchaos.durability=async}, writes may be lost, but none may be applied twice or despite a
  * refusal.
+ *
+ * <p>For each proven report of lost writes, the master must lack a call that the reporting client
+ * has acknowledged within the reported period. With {@code async}, {@code retryWrites} and
+ * partitions, a run of 10 rounds must have such a report.
  */
 @Tag("random")
 @Tag("chaos")
@@ -61,6 +69,8 @@ class ElectionChaosIT {
    */
   private static final int ENOUGH_FOR_A_RETRY = 30;
 
+  private static final int ENOUGH_FOR_A_LOSS = 10;
+
   /** Three new JVMs can take a minute to start on an overloaded machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -70,6 +80,7 @@ class ElectionChaosIT {
   private ChaosStage stage;
   private List<ChaosWrite> settled;
   private int audited;
+  private final Set<ChaosLoss> confirmed = new HashSet<>();
 
   @Test
   void everyAcknowledgedWriteSurvivesOnceAndTheGroupRecovers() throws IOException {
@@ -96,8 +107,21 @@ class ElectionChaosIT {
       rounds.checkFrom(
           ENOUGH_FOR_A_RETRY,
           count -> assertThat(absentRetries()).as("absent retries").isPositive());
+      if (ChaosRound.losesWrites(stage.canPartition())) {
+        rounds.checkFrom(ENOUGH_FOR_A_LOSS, count -> awaitReport());
+      }
     }
     return rounds;
+  }
+
+  /** The report of the last round can arrive after the group is healthy. */
+  private void awaitReport() {
+    await("a proven report of lost writes").until(() -> !reports().isEmpty());
+    auditReports("all rounds");
+  }
+
+  private List<ChaosLoss> reports() {
+    return stage.jvms().stream().flatMap(jvm -> jvm.losses().stream()).toList();
   }
 
   private long absentRetries() {
@@ -170,6 +194,31 @@ class ElectionChaosIT {
               .until(() -> ChaosAudit.violations(writes, node.address()), Objects::nonNull);
       assertThat(violations).as("seed %d, %s, node %s", SEED, scope, node).isEmpty();
     }
+    auditReports(scope);
+  }
+
+  private void auditReports(String scope) {
+    for (ChaosLoss report : reports()) {
+      if (confirmed.add(report)) {
+        assertThat(ChaosApplication.DURABILITY)
+            .as("seed %d, %s, %s", SEED, scope, report)
+            .isNotEqualTo(Durability.REPLICATED);
+        // The application can print the report before the outcome of the lost call.
+        long lost =
+            patiently("seed %d, %s, a lost call for %s".formatted(SEED, scope, report))
+                .atMost(Waits.DEFAULT)
+                .ignoreExceptionsMatching(
+                    e -> e instanceof JedisException || e instanceof IllegalStateException)
+                .until(() -> lostCalls(report), calls -> calls > 0);
+        System.out.printf(
+            "%tT.%<tL   %s reports about %d lost writes, and the master lacks %d%n",
+            LocalTime.now(), report.client(), report.writes(), lost);
+      }
+    }
+  }
+
+  private long lostCalls(ChaosLoss report) {
+    return ChaosAudit.lostCalls(report, stage.writes(), stage.group().master().address());
   }
 
   private static ConditionFactory patiently(String condition) {
@@ -187,7 +236,7 @@ class ElectionChaosIT {
             .collect(
                 Collectors.groupingBy(ChaosWrite::outcome, TreeMap::new, Collectors.counting()));
     System.out.printf(
-        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s, %d absent retries%n",
+        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s, %d absent retries, %d proven reports%n",
         server.serverName(),
         server.version(),
         rounds,
@@ -195,6 +244,7 @@ class ElectionChaosIT {
         stage.jvms().stream().mapToInt(ChaosJvm::starts).sum(),
         stage.jvms().get(0).status().epoch(),
         outcomes,
-        absentRetries());
+        absentRetries(),
+        confirmed.size());
   }
 }
