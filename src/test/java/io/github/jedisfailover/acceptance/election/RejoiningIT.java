@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The new master crashes while the former one still waits for its full synchronization. */
@@ -25,7 +26,19 @@ class RejoiningIT {
 
   @Test
   void aReplicatedWriteWaitsForTheSynchronizationAndSucceeds() {
-    RedisFailoverClient client = stage.client(Map.of("copies", "1", "durability", "replicated"));
+    assertWriteAwaitsSynchronization(Map.of("copies", "1", "durability", "replicated"));
+  }
+
+  /** As with the preset's own {@code callTimeout}, the call has less than twice its wait. */
+  @Test
+  @Tag("client")
+  void theLongerCopyTimeoutOfThePresetKeepsThatWait() {
+    assertWriteAwaitsSynchronization(
+        Map.of("preset", "recommended", "durability", "replicated", "callTimeout", "19s"));
+  }
+
+  private void assertWriteAwaitsSynchronization(Map<String, String> settings) {
+    RedisFailoverClient client = stage.client(settings);
     stage.awaitHealthy(client);
     RedisNode first = group.master();
     first.kill();
@@ -47,6 +60,7 @@ class RejoiningIT {
     CompletableFuture<Long> write = CompletableFuture.supplyAsync(() -> client.incr("orders"));
 
     eventually().during(Duration.ofSeconds(2)).until(() -> !write.isDone());
+    assertThat(third.command("GET", "orders")).as("before the write is sent").isEqualTo("1");
     third.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
     assertThat(write.join()).isEqualTo(2);
   }
