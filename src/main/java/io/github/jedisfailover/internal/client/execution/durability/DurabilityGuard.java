@@ -52,7 +52,7 @@ public final class DurabilityGuard {
   private static final Obstacle NO_COPIES =
       new Obstacle(
           Kind.CONFIGURATION,
-          "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is not set."
+          "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is 0."
               + " Set 'copies' on all monitors. Redis Sentinels and 'staticNodes' do not support it");
 
   private static final Obstacle SINGLE_SERVER =
