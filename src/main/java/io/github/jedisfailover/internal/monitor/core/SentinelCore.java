@@ -479,6 +479,7 @@ public final class SentinelCore implements MonitorCore {
     shutdowns.onTick(g);
     handovers.dismissIfDue(g);
     seeds.onTick(g);
+    links.killScripts(g);
     links.pingNodes(g);
     if (!s.tilt) {
       links.cutHalfOpen(g);
@@ -491,6 +492,7 @@ public final class SentinelCore implements MonitorCore {
   private void judge(Group g) {
     boolean wasDown = g.master().sDown();
     detection.checkNodes(g);
+    links.killScripts(g); // A replica's SDOWN can end a failover, which restarts the count.
     election.askPeers(g, g.master().sDown() && !wasDown);
   }
 

@@ -53,6 +53,22 @@ class BusyMasterTest {
   }
 
   @Test
+  void aRefusedKillIsRepeatedSilentlyBecauseAnotherScriptMayHaveFollowed() {
+    runUntilKill();
+    answerKill("UNKILLABLE Sorry the script already executed write commands");
+    world.run(900);
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(1);
+
+    world.run(800);
+
+    assertThat(world.all(CoreAction.KillScript.class)).hasSize(2);
+    assertThat(world.events()).contains("+sdown").doesNotContain("-sdown");
+    assertThat(world.all(CoreAction.Note.class))
+        .filteredOn(note -> note.text().contains("Sending SCRIPT KILL"))
+        .hasSize(1);
+  }
+
+  @Test
   void theMasterIsDownSoonAfterAFailedKill() {
     runUntilKill();
     answerKill("UNKILLABLE Sorry the script already executed write commands");

@@ -54,19 +54,24 @@ public final class ScriptSigns {
     return function;
   }
 
-  /** After an accepted kill, the next script can start before any {@code PING} gets through. */
+  /** Whatever the reply to a kill was, the next script can start before a {@code PING} passes. */
   public boolean needsKill(long downAfterMillis) {
-    boolean nextIsDue = kill == Kill.ACCEPTED && busyAt - answeredAt >= downAfterMillis;
+    boolean nextIsDue = kill != Kill.SENT && busyAt - answeredAt >= downAfterMillis;
     return running && (kill == Kill.NEEDED || nextIsDue);
   }
 
-  /** Whether a kill that is needed repeats one that was lost. */
-  public boolean wasKillLost() {
-    return killSent() && kill == Kill.NEEDED;
+  /** Whether a kill that is needed repeats one that was lost or refused. */
+  public boolean repeatsKill() {
+    return killSent() && kill != Kill.ACCEPTED;
   }
 
+  /** A refusal stands, so that no failover waits for the repeated kill. */
   public void kill(long now) {
-    kill = Kill.SENT;
+    if (kill == Kill.REFUSED) {
+      answeredAt = now;
+    } else {
+      kill = Kill.SENT;
+    }
     firstKillAt = killSent() ? firstKillAt : now;
   }
 

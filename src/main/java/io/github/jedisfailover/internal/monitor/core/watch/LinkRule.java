@@ -143,11 +143,14 @@ public final class LinkRule {
         || ServerError.of(reply) == ServerError.MISCONF && s.departures.fullDisk();
   }
 
+  public void killScripts(Group g) {
+    g.nodes().forEach(n -> ScriptKillRule.killIfDue(s, g, n));
+  }
+
   public void pingNodes(Group g) {
     long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
     long master = masterPingPeriod(g);
     for (WatchedNode n : g.nodes()) {
-      ScriptKillRule.killIfDue(s, g, n);
       long period = n == g.master() ? master : often;
       pingIfDue(
           n.link, n.target, n.link.script.awaitsKill(s.now) ? PING_AFTER_KILL_MILLIS : period);

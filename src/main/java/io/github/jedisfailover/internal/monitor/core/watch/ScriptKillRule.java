@@ -24,7 +24,7 @@ final class ScriptKillRule {
     }
     if (n.sDown() || n == g.master() && !s.tilt && FailureRule.observe(s, g).isOverdue()) {
       s.act(new CoreAction.KillScript(n.target, script.isFunction()));
-      if (!script.wasKillLost()) {
+      if (!script.repeatsKill()) {
         s.logWarning(
             g,
             "A script has blocked %s for downAfter. Sending %s KILL, which ends it unless it has written"

@@ -95,6 +95,24 @@ class BlockedNodeSimulationTest {
         });
   }
 
+  /** The failover ends when that replica is marked as down, and its end restarts the count. */
+  @Test
+  void theLeaderKillsTheScriptOfTheLastReplicaThatAFailoverAwaits() {
+    Scene.play(
+        new Setup(5, 0, DOWN_AFTER, 1, 1, true, true, ""),
+        scene -> {
+          scene.startLeader();
+          scene.clock.run(2 * DOWN_AFTER);
+          scene.node(0).runScript(false, false);
+          scene.clock.run(1_000);
+          scene.node(4).runScript(false, true);
+          scene.clock.run(DOWN_AFTER + 3_000);
+          assertThat(scene.story()).contains("+switch-master");
+          assertThat(scene.node(4).script).isNull();
+          scene.node(0).endScript();
+        });
+  }
+
   @Test
   void aNewLeaderKillsAScriptBehindAForwardedPort() {
     Scene.play(
