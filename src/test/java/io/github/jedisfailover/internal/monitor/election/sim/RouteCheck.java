@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
@@ -66,7 +67,20 @@ final class RouteCheck {
     Stream.concat(record.nodes().stream(), record.labels().stream().map(LabelledNode::address))
         .filter(Tunnels::isRoute)
         .forEach(route -> own.put(route, world.node(route).address));
-    return own.isEmpty() ? record : AddressRepair.apply(record, own);
+    return own.isEmpty() ? record : withFormerOf(record, AddressRepair.apply(record, own));
+  }
+
+  /**
+   * A repair drops the former addresses that it touches. Equal groups would then differ if their
+   * records have other members or labels.
+   */
+  private static ElectionRecord withFormerOf(ElectionRecord written, ElectionRecord repaired) {
+    PersistentState.Nodes n = repaired.group().nodes();
+    Set<NodeAddress> former = written.group().nodes().former();
+    PersistentState.Nodes nodes =
+        new PersistentState.Nodes(
+            n.record(), n.level(), n.levelId(), n.levelCopies(), n.names(), former);
+    return repaired.with(repaired.group().with(nodes));
   }
 
   /**

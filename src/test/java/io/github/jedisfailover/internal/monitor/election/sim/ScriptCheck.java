@@ -32,7 +32,7 @@ final class ScriptCheck {
     List<Object> pair = List.of(client, node);
     world.count(Tally.LEADERLESS_KILLS, 1);
     world.check(
-        busyAt.getOrDefault(pair, -1L) == now,
+        busyAt.getOrDefault(pair, -1L) >= client.queuedSince,
         "SCRIPT: %s sends a kill to %s without a fresh BUSY",
         client,
         node);

@@ -59,6 +59,9 @@ final class SimClient extends Host {
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
+  /** When the first input of the current step arrived. A pause can delay that step. */
+  long queuedSince;
+
   /** How often a timer has woken the participant. */
   int wakeUps;
 
@@ -170,6 +173,7 @@ final class SimClient extends Host {
 
   void feed(ElectionInput input) {
     wasOrdered |= input instanceof ElectionInput.Operator;
+    queuedSince = inputs.isEmpty() ? clock.now : queuedSince;
     inputs.add(input);
     if (!stepping) {
       stepping = true;
