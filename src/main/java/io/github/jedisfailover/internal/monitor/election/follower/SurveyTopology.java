@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.context.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.managers.ManagerRule;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
@@ -199,9 +200,15 @@ final class SurveyTopology {
     boolean promoted = !node.info().data().former().isEmpty();
     // The node whose record led to this address has not completed its answer.
     boolean unrelated = registers.own().size() == 1 && !context.seeds().contains(node.address());
+    // A node that replies BUSY is running, and may have election state.
+    boolean hidden =
+        context.seeds().stream()
+            .anyMatch(seed -> AbsenceCause.of(survey.failure(seed)) == AbsenceCause.SCRIPT);
     return unrelated
         || node.info().replicas().isEmpty()
-            && (promoted || !registers.where(other -> namesAnother(other, node)).isEmpty());
+            && (promoted
+                || hidden
+                || !registers.where(other -> namesAnother(other, node)).isEmpty());
   }
 
   private boolean namesAnother(NodeReport replica, NodeReport master) {

@@ -114,6 +114,24 @@ class BlockedNodeSimulationTest {
   }
 
   @Test
+  void aNewClientDoesNotUseALoneMasterWhileScriptsHideTheElectionState() {
+    Scene.play(
+        new Setup(3, 0, DOWN_AFTER, 1, 0, true, true, ""),
+        scene -> {
+          scene.startLeader().crash(true);
+          scene.node(1).runScript(false, true);
+          scene.node(2).runScript(false, true);
+          scene.clock.run(6_000);
+          scene.restart(scene.node(0), "");
+          SimClient client = scene.startClient();
+          scene.clock.run(5_000);
+          assertThat(client.master).isNull();
+          scene.node(1).endScript();
+          scene.node(2).endScript();
+        });
+  }
+
+  @Test
   void aNewLeaderKillsAScriptBehindAForwardedPort() {
     Scene.play(
         3,
