@@ -72,12 +72,6 @@ final class IdentityCheck {
         && record.labels().stream().noneMatch(n -> n.saved() && n.address().equals(node.address));
   }
 
-  /** Whether the node is a stranger without election state that this client can mistake. */
-  boolean isMisled(SimClient client, SimNode node) {
-    advance();
-    return misled.getOrDefault(node, Set.of()).contains(client);
-  }
-
   /** A stranger that a misled client has used is a node of the group from then on. */
   void checkNotForeign(SimNode node, SimClient client, String action) {
     if (strangers.contains(node) && (findsNoGroup(client) || wasFoundedFrom(node))) {

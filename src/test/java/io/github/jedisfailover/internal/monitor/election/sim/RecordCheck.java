@@ -317,8 +317,7 @@ final class RecordCheck {
 
   /**
    * A client that has seen no register does not know the epoch, and reports 0. It knows a named
-   * master only by that name, which may be outdated. A job keeps its last epoch when it follows the
-   * nodes' roles.
+   * master only by that name. A job keeps its last epoch when it follows the nodes' roles.
    */
   void published(SimClient client, long epoch) {
     check(
@@ -329,9 +328,8 @@ final class RecordCheck {
             || !client.mayLead
                 && (masterNames.contains(client.master.name) || hasMajority(client.master))
             || epoch == 0
-                && !client.status.summary().contains("(term ")
-                && (masterNames.contains(client.master.name)
-                    || world.identities.isMisled(client, client.master)),
+                && masterNames.contains(client.master.name)
+                && !client.status.summary().contains("(term "),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,
         client.master,
