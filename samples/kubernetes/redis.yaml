@@ -49,9 +49,15 @@ spec:
           labelSelector:
             matchLabels:
               app: redis
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: redis
       containers:
         - name: redis
-          image: redis:8
+          image: redis:8.8              # A server may be unable to load the data of a newer minor version.
           command: [sh, /etc/redis/start.sh]
           env:
             - name: REDIS_HOSTS

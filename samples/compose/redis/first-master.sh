@@ -4,9 +4,9 @@
 set -u
 export REDISCLI_AUTH="$REDIS_PASSWORD"
 
-# Sends the commands $2 to the host $1, and waits for at most 5 s. BusyBox's timeout would leave a zombie process in each call.
+# Sends the commands $2 to the host $1 with the option $3, and waits for at most 5 s. BusyBox's timeout would leave a zombie process in each call.
 send() {
-  printf '%b\n' "$2" | redis-cli -h "$1" 2>&1 &
+  printf '%b\n' "$2" | redis-cli -h "$1" ${3:+"$3"} 2>&1 &
   tenths=0
   while sleep 0.1 && kill -0 $! 2>/dev/null; do
     [ $((tenths += 1)) -lt 50 ] || { kill $!; break; }
@@ -22,14 +22,21 @@ is_in_group() {
   [ -z "${REDIS_REPLICATION_USER:-}" ] || printf '%s\n' "$reply" | grep -Fqx -- "$REDIS_REPLICATION_USER"
 }
 
+# Prints one word that changes with the server's process, role or master.
+role() {
+  printf '%s\n' "$reply" | sed -nE 's/^(run_id|role|master_host|master_port):([[:alnum:].:_-]*).*/\2/p' | while read -r part; do
+    printf '/%s' "$part"
+  done
+}
+
 leave() {
   echo "The group already exists, because $1."
   exit 0
 }
 
-# Sets the addresses of all servers and of the master. Sets "obstacle" if the script must wait.
+# Sets the address and role of each server, and the address of the master. Sets "obstacle" if the script must wait.
 survey() {
-  addresses='' master='' obstacle='' linked='' seen=''
+  servers='' master='' obstacle='' linked='' seen=''
   for host in $REDIS_HOSTS; do
     reply=$(send "$host" 'INFO\nCONFIG GET ignore-warnings\nACL USERS\nCLIENT INFO')
     id=$(printf '%s\n' "$reply" | grep '^run_id:')
@@ -48,33 +55,64 @@ survey() {
     elif has '^master_link_status:up|^master_sync_in_progress:1'; then
       linked="$host, which replicates from a server that is not listed"
     fi
-    addresses="$addresses $address" seen="$seen $id"
+    servers="$servers $address$(role)" seen="$seen $id"
   done
   # A former master that still runs could accept writes.
   [ -n "$master" ] || obstacle=${obstacle:-$linked}
 }
 
-replicaof() {
-  send "$1" "REPLICAOF $2 $3" | grep -q '^OK'
+# Reads the current role of the server at $address.
+refresh() {
+  reply=$(send "$address" INFO)
+  current=$address$(role)
+}
+
+is_attached() {
+  [ "${current%"/slave/$master/6379"}" != "$current" ]
 }
 
 # The scripts of all servers choose the same master, so they can run at the same time.
-assign_roles() {
-  for address in $addresses; do
-    if [ -z "$master" ]; then
-      master=$address
-      replicaof "$address" NO ONE || return
-    elif [ "$address" != "$master" ]; then
-      replicaof "$address" "$master" 6379 || return
+promote() {
+  server=${servers# } server=${server%% *} address=${server%%/*}
+  refresh
+  [ "$current" != "$server" ] || send "$address" 'REPLICAOF NO ONE' | grep -q '^OK'
+}
+
+# Leaves a server alone if its role has changed since the survey.
+attach() {
+  for server in $servers; do
+    current=$server address=${server%%/*}
+    if [ "$address" = "$master" ] || is_attached; then
+      continue
     fi
+    refresh
+    if [ "$current" = "$server" ]; then
+      # Redis runs both commands without a pause. WAIT fails on a replica and blocks on a master, which therefore is never demoted.
+      send "$address" "WAIT 1000000 0\nREPLICAOF $master 6379" --pipe >/dev/null
+      refresh
+    fi
+    is_attached || return
   done
 }
 
-reported=
-until survey && [ -z "$obstacle" ] && assign_roles; do
-  obstacle=${obstacle:-"$address, which has not accepted its role"}
-  [ "$obstacle" = "$reported" ] || echo "Waiting for $obstacle."
-  reported=$obstacle
-  sleep 1
+reported='' previous=''
+while :; do
+  survey
+  # A survey reads one server after another, so only two equal ones show roles that existed at the same time.
+  if [ -z "$obstacle" ] && [ "$servers" = "$previous" ]; then
+    if [ -z "$master" ]; then
+      promote || obstacle="$address, which has not accepted its role"
+    elif attach; then
+      break
+    else
+      obstacle="$address, which has not accepted its role"
+    fi
+  fi
+  previous=$servers
+  if [ -n "$obstacle" ]; then
+    [ "$obstacle" = "$reported" ] || echo "Waiting for $obstacle."
+    reported=$obstacle previous=''
+    sleep 1
+  fi
 done
 echo "The group is new, and its master is $master."

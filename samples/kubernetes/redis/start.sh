@@ -40,12 +40,19 @@ check_data() {
   [ ! -e "${dir:-$PWD}/$aof" ] || found=${dir:-$PWD}/$aof
   [ ! -e "$parts/$aof.manifest" ] || found=$parts
   if ! setting appendonly "$1" | grep -qix yes; then
-    [ -z "$found" ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off after that, remove shutdown-on-sigterm, run SAVE, stop the server, and move $found away."
+    [ -z "$found" ] || [ "$had_aof" = no ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off after that, remove shutdown-on-sigterm, run SAVE, stop the server, and move $found away."
   elif [ -z "$found" ] && [ -s "$snapshot" ]; then
     for file in "$parts/$aof"*; do
       [ ! -s "$file" ] || fail "$parts has data but no manifest. Restore the manifest, or move the directory away."
     done
-    fail "The append-only file is missing, and $snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+    [ "$had_aof" != yes ] || fail "The append-only file is missing, and $snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+    # A snapshot is a valid append-only file.
+    aof=${dir:-$PWD}/$aof
+    echo "There is no append-only file, so it is created from $snapshot."
+    if ! { cat "$snapshot" >"$aof.new" && sync "$aof.new" && mv "$aof.new" "$aof" && sync "${aof%/*}/"; }; then
+      rm -f "$aof.new"
+      fail "Cannot copy $snapshot to $aof. Check the free space and the permissions."
+    fi
   fi
 }
 
@@ -54,9 +61,12 @@ case $REDIS_PASSWORD in
 '*) fail "REDIS_PASSWORD contains a line break. If the Secret was made from a file, remove the file's final line break." ;;
 esac
 
-if [ -e "$conf" ] && setting appendonly "$conf" | grep -qix yes; then
-  check_data "$scripts/redis.conf"
+had_aof=unknown
+if [ -e "$conf" ]; then
+  had_aof=no
+  ! setting appendonly "$conf" | grep -qix yes || had_aof=yes
 fi
+check_data "$scripts/redis.conf"
 
 passwords=$(quoted ">$REDIS_PASSWORD")
 if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then

@@ -9,10 +9,11 @@ listedNodes: 0
 # The resources' names begin with this name. The default is the release's name and "-redis", or the subchart's alias. Never change it after the installation.
 fullnameOverride: ""
 
-# An official image of Redis 6.2 or later, or of Valkey (valkey/valkey).
+# An official image of Redis 6.2 or later, or of Valkey (valkey/valkey), whose default tag is 8.1.
+# Name the minor version, because a server may be unable to load the data of a newer one.
 image:
   repository: redis
-  tag: "8"
+  tag: "8.8"
   pullPolicy: IfNotPresent
 
 # The Secrets for all images, such as [{name: registry}].
@@ -32,10 +33,12 @@ auth:
   replicationUser: ""
 
 # Further lines for redis.conf, which take precedence, such as {maxmemory: 2gb, maxmemory-policy: allkeys-lru}.
+# They are stored in a ConfigMap, so give a "user" a password hash (#...) instead of a password.
 # A list repeats the setting. README.md lists the settings that the chart rejects.
 config: {}
 
-# Settings of Jedis Failover besides "nodes" and "password". The monitors use them, and the notes print them for the application.
+# Settings of Jedis Failover besides "nodes" and "password". The monitors use them, and the application finds them in a ConfigMap.
+# Refer to a secret only by an environment variable, as in ${NAME}.
 failover:
   preset: recommended
 
@@ -46,6 +49,7 @@ storage:
   className: ""
 
 # The memory request leaves room above the default maxmemory of 512 MB. Raise both together.
+# A memory limit should be at least 1.5 times maxmemory.
 resources:
   requests: {cpu: 100m, memory: 768Mi}
 
@@ -60,6 +64,12 @@ affinity: {}
 # A constraint without a labelSelector applies to the pods of its component.
 topologySpreadConstraints:
   - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor}
+  - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: ScheduleAnyway}
+# Further containers. One without a securityContext gets the restrictions of the chart's container.
+sidecars: []
+# Further volumes of the pod, and further mounts of the chart's container.
+extraVolumes: []
+extraVolumeMounts: []
 
 # HAProxy pods and a Service that leads to the current master, for programs without Sentinel support.
 proxy:
@@ -82,9 +92,13 @@ proxy:
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
+  # If it is empty, the pods prefer different zones.
   affinity: {}
   topologySpreadConstraints:
     - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
+  sidecars: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
 # Pods that replace a failed master and assign the roles while no application runs.
 monitors:
@@ -105,6 +119,10 @@ monitors:
   priorityClassName: ""
   nodeSelector: {}
   tolerations: []
+  # If it is empty, the pods prefer different zones.
   affinity: {}
   topologySpreadConstraints:
     - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: ScheduleAnyway}
+  sidecars: []
+  extraVolumes: []
+  extraVolumeMounts: []

@@ -43,6 +43,12 @@ jedis-failover:
   {{- end }}
 {{- end }}
 
+{{/* A replaced pod has a new address, and the JVM would cache the old one for 30 s. */}}
+{{- define "redis.dnsSettings" -}}
+networkaddress.cache.ttl=1
+networkaddress.cache.negative.ttl=1
+{{- end }}
+
 {{/* Takes the root context and a variable's name. */}}
 {{- define "redis.passwordVariable" -}}
 {{- $root := first . -}}

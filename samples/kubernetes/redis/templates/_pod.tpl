@@ -1,5 +1,6 @@
 {{/*
-The part of a pod template that all components share. It ends inside the only container, so the caller continues there.
+The part of a pod template that all components share. It ends inside the first container, so the caller continues there.
+The caller ends with that container's volumeMounts and "redis.podEnd".
   root       the root context
   component  the component's name
   values     the component's values
@@ -13,7 +14,7 @@ metadata:
   labels:
     {{- merge (dict) $selector (.values.podLabels | default dict) | toYaml | nindent 4 }}
   annotations:
-    {{- merge $checksum (.values.podAnnotations | default dict) | toYaml | nindent 4 }}
+    {{- merge $checksum (.values.podAnnotations | default dict) (dict "kubectl.kubernetes.io/default-container" .component) | toYaml | nindent 4 }}
 spec:
   automountServiceAccountToken: false
   enableServiceLinks: false
@@ -21,8 +22,11 @@ spec:
   securityContext:
     runAsNonRoot: true
     seccompProfile: {type: RuntimeDefault}
-    {{- with .values.podSecurityContext }}
-    {{- toYaml . | nindent 4 }}
+    {{- /* Helm removes a null value only if the key has a default, which it lacks with --reuse-values. */}}
+    {{- range $field, $value := .values.podSecurityContext }}
+    {{- if not (kindIs "invalid" $value) }}
+    {{ $field }}: {{ toJson $value }}
+    {{- end }}
     {{- end }}
   {{- with .root.Values.imagePullSecrets }}
   imagePullSecrets: {{ toJson . }}
@@ -31,6 +35,14 @@ spec:
   {{- if $value }}
   {{ $field }}: {{ toJson $value }}
   {{- end }}
+  {{- end }}
+  {{- /* A second ScheduleAnyway constraint would turn off the spreading over hosts in a cluster without zones. */}}
+  {{- if and (ne .component "redis") (not .values.affinity) }}
+  affinity:
+    podAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        - weight: 100
+          podAffinityTerm: {topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {{ toJson $selector }}}}
   {{- end }}
   {{- with .values.topologySpreadConstraints }}
   topologySpreadConstraints:
@@ -41,15 +53,29 @@ spec:
   volumes:
     - name: config
       configMap: {name: {{ .config | quote }}}
+    {{- range .values.extraVolumes }}
+    - {{ toJson . }}
+    {{- end }}
   containers:
     - name: {{ .component }}
       image: {{ printf "%s:%s" .values.image.repository .values.image.tag | quote }}
       imagePullPolicy: {{ .values.image.pullPolicy }}
-      securityContext:
-        readOnlyRootFilesystem: true
-        allowPrivilegeEscalation: false
-        capabilities: {drop: [ALL]}
+      securityContext: {{ include "redis.containerSecurity" . }}
       resources: {{ .values.resources | default dict | toJson }}
+{{- end }}
+
+{{/* Takes a component's values. Adds the user's mounts to the first container, and then the sidecars. */}}
+{{- define "redis.podEnd" }}
+        {{- range .extraVolumeMounts }}
+        - {{ toJson . }}
+        {{- end }}
+    {{- range .sidecars }}
+    - {{ set (deepCopy .) "securityContext" (.securityContext | default (include "redis.containerSecurity" . | fromYaml)) | toJson }}
+    {{- end }}
+{{- end }}
+
+{{- define "redis.containerSecurity" -}}
+{readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
 {{- end }}
 
 {{/* Takes the root context, the end of the name, and a component. */}}

@@ -50,3 +50,32 @@
 {{- fail (printf "This upgrade would remove servers while it restarts the others, which stops writes. Set nodes=%d, or scale down in a separate upgrade." $running) }}
 {{- end }}
 {{- end }}
+
+{{- /* "helm template" renders every upgrade as an installation, so only the cluster can tell that there are no servers or volumes yet. */}}
+{{- $memory := include "redis.memory" . | fromYaml }}
+{{- if and $memory.fatal .Release.IsInstall }}
+{{- if lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}
+{{- $claim := printf "data-%s-0" $name }}
+{{- if not (or (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim)) }}
+{{- fail $memory.warning }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- range $prefix, $pod := dict "" (list .Values.AsMap "redis" "data") "proxy." (list .Values.proxy "proxy" "") "monitors." (list .Values.monitors "monitor" "") }}
+{{- range (first $pod).sidecars }}
+{{- if eq .name (index $pod 1) }}
+{{- fail (printf "%ssidecars has the name '%s', which the chart's own container has. Choose another name." $prefix .name) }}
+{{- end }}
+{{- end }}
+{{- range (first $pod).extraVolumes }}
+{{- if has .name (list "config" (last $pod)) }}
+{{- fail (printf "%sextraVolumes has the name '%s', which one of the chart's own volumes has. Choose another name." $prefix .name) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- range .Values.extraVolumeMounts }}
+{{- if has (clean .mountPath) (list "/data" "/etc/redis") }}
+{{- fail (printf "extraVolumeMounts has the path '%s', which would hide the servers' files. Choose another path." .mountPath) }}
+{{- end }}
+{{- end }}

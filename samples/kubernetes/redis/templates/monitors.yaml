@@ -11,8 +11,7 @@ data:
   monitor.yml: |
     {{- $settings | nindent 4 }}
   dns.properties: |
-    networkaddress.cache.ttl=1
-    networkaddress.cache.negative.ttl=1
+    {{- include "redis.dnsSettings" . | nindent 4 }}
 ---
 apiVersion: v1
 kind: Service
@@ -77,6 +76,7 @@ spec:
                 command: [sleep, "5"]
           volumeMounts:
             - {name: config, mountPath: /srv/config}
+    {{- include "redis.podEnd" .Values.monitors | replace "\n" "\n    " }}
 ---
 {{ include "redis.disruptionBudget" $monitors }}
 {{- end }}

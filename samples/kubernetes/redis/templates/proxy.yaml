@@ -2,6 +2,7 @@
 {{- $name := include "redis.name" . }}
 {{- $proxy := list . "-proxy" "proxy" }}
 {{- $config := include "redis.haproxy" . }}
+{{- $start := include "redis.haproxyStart" . }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -15,7 +16,7 @@ spec:
     {{- include "redis.selector" $proxy | nindent 4 }}
   ports:
     - {name: redis, port: 6379}
-{{- /* A Service for each server gives the proxy a fixed address, so it neither waits for DNS nor reaches a pod that has reused one. */}}
+{{- /* A Service for each server keeps its address when the pod is replaced, so the proxy neither waits for DNS nor reaches a pod that has reused one. */}}
 {{- range until (int .Values.nodes) }}
 ---
 apiVersion: v1
@@ -37,6 +38,8 @@ metadata:
 data:
   haproxy.cfg: |
     {{- $config | nindent 4 }}
+  start.sh: |
+    {{- $start | nindent 4 }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -48,19 +51,20 @@ spec:
     matchLabels:
       {{- include "redis.selector" $proxy | nindent 6 }}
   template:
-    {{- $inputs := toJson (list $config .Values.auth.password) }}
+    {{- $inputs := toJson (list $config $start .Values.auth.password) }}
     {{- include "redis.pod" (dict "root" . "component" "proxy" "values" .Values.proxy "config" (print $name "-proxy") "inputs" $inputs) | nindent 4 }}
-          command: [haproxy, -W, -db, -f, /etc/proxy/haproxy.cfg]
+          command: [sh, /etc/proxy/start.sh]
           env:
+            - {name: NAMESPACE, value: {{ .Release.Namespace | quote }}}
             {{- include "redis.passwordVariable" (list . "REDIS_PASSWORD") | nindent 12 }}
           ports:
             - {name: redis, containerPort: 6379}
             - {name: http, containerPort: 8080}
-          {{- /* A new pod is ready once it has found the master. It stays ready in a failover, which a readiness probe would prolong. */}}
-          startupProbe:
-            httpGet: {path: /master, port: 8080}
+          readinessProbe:               # It needs no master, so it does not prolong a failover.
+            httpGet: {path: /readyz, port: 8080}
+            initialDelaySeconds: 1
             periodSeconds: 1
-            failureThreshold: 3600
+            timeoutSeconds: 5
           livenessProbe:
             httpGet: {path: /livez, port: 8080}
             timeoutSeconds: 5
@@ -70,6 +74,7 @@ spec:
                 command: [sleep, "5"]
           volumeMounts:
             - {name: config, mountPath: /etc/proxy}
+    {{- include "redis.podEnd" .Values.proxy | replace "\n" "\n    " }}
 ---
 {{ include "redis.disruptionBudget" $proxy }}
 {{- end }}

@@ -29,6 +29,9 @@ metadata:
   {{- include "redis.metadata" $servers | nindent 2 }}
   annotations:
     checksum/template: {{ sha256sum $pod | quote }}
+    {{- with (include "redis.memory" . | fromYaml).warning }}
+    jedis-failover/warning: {{ toJson . }}
+    {{- end }}
 spec:
   serviceName: {{ $name | quote }}
   replicas: {{ .Values.nodes }}

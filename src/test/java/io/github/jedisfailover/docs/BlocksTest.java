@@ -36,6 +36,7 @@ import org.xml.sax.InputSource;
 class BlocksTest {
   private static final Pattern URI = Pattern.compile("rediss?\\+failover://[^`\"\\s\\[<|]+");
   private static final Pattern JOINED = Pattern.compile("\"\\s*\\+\\s*\"");
+  private static final Path CHART_PAGE = Path.of("samples/kubernetes/redis/README.md");
 
   @TempDir private static Path directory;
   private static PageJava java;
@@ -54,7 +55,11 @@ class BlocksTest {
   void aBlockIsValidInItsDeclaredLanguage(Block block) throws Exception {
     switch (block.name()) {
       case "java" -> assertThat(java.errors().getOrDefault(block, "")).isEmpty();
-      case "yaml" -> yaml(block.text());
+      case "yaml" -> {
+        if (!block.page().equals(CHART_PAGE)) { // HelmChartIT renders the chart's values.
+          yaml(block.text());
+        }
+      }
       case "properties" -> accepted(BoundSettings.of(block.text(), "properties"));
       case "xml" -> xml(block.text());
       case "",

@@ -49,6 +49,11 @@ class ReleasedChartIT {
           facts.add(name + " selector " + sorted(at(resource, "spec", "selector", "matchLabels")));
       case "Secret" ->
           sorted(at(resource, "data")).keySet().forEach(key -> facts.add(name + " key " + key));
+      case "ConfigMap" -> {
+        if (name.endsWith("-client")) { // Applications mount its files.
+          sorted(at(resource, "data")).keySet().forEach(key -> facts.add(name + " key " + key));
+        }
+      }
       default -> {} // Helm can replace the other kinds without an effect on data or clients.
     }
   }

@@ -18,6 +18,7 @@ final class ChartDeployment implements AutoCloseable {
   static final String PASSWORD = "a \"b\" $c %[d] \\n #'e";
 
   final ComposeProject project;
+  final HelmChart.Release release;
   final List<String> servers;
   private int nextAddress = 10;
 
@@ -27,7 +28,7 @@ final class ChartDeployment implements AutoCloseable {
     Object basics =
         Map.of(
             "nodes", nodes, "auth", Map.of("password", PASSWORD), "image", image(Engine.image()));
-    HelmChart.Release release = new HelmChart(directory).render(new Gson().toJson(basics), values);
+    release = new HelmChart(directory).render(new Gson().toJson(basics), values);
     project = new ComposeProject(new ChartPods(release, directory).write(), directory);
     servers = IntStream.range(0, nodes).mapToObj(i -> "shop-redis-" + i).toList();
     for (String server : servers) {
@@ -55,10 +56,8 @@ final class ChartDeployment implements AutoCloseable {
     project.compose("up --detach " + String.join(" ", replaced));
   }
 
-  /** Also waits for the start scripts, because one that still runs can undo a change of roles. */
   void awaitReady() {
     await("all servers are ready").until(() -> servers.stream().allMatch(this::isReady));
-    servers.forEach(server -> awaitLog(server, "The group "));
   }
 
   boolean isReady(String server) {
@@ -67,6 +66,20 @@ final class ChartDeployment implements AutoCloseable {
 
   String redis(String server, String command) {
     return project.run("docker exec " + project.container(server) + " redis-cli " + command);
+  }
+
+  /** Returns when all servers have the same number of keys. */
+  void write(String command) {
+    String first = servers.get(0);
+    await().untilAsserted(() -> assertThat(redis(first, command)).isIn("OK", "1"));
+    String keys = redis(first, "DBSIZE");
+    await().until(() -> servers.stream().allMatch(s -> redis(s, "DBSIZE").equals(keys)));
+  }
+
+  /** Runs a script in the server's container, and returns its output. */
+  String shell(String server, String script) {
+    String quoted = "'" + script.replace("'", "'\\''") + "'";
+    return project.run("docker exec " + project.container(server) + " sh -c " + quoted);
   }
 
   String address(String server) {

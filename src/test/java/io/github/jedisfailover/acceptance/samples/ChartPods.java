@@ -16,6 +16,9 @@ import java.util.Map;
 
 /** Translates the pods of a rendered chart into Compose services, such as {@code shop-redis-0}. */
 final class ChartPods {
+  /** It differs from the usual one, on which the chart must not rely. */
+  private static final String CLUSTER_DOMAIN = "cluster.test";
+
   private final Release release;
   private final Path directory;
 
@@ -37,10 +40,13 @@ final class ChartPods {
         service.put("command", KubernetesSample.container(workload).get("args"));
         service.put("environment", environment(workload));
         service.put("volumes", mounts(workload, pod));
+        String namespace = at(resource, "metadata", "namespace");
+        String domain = namespace + ".svc." + CLUSTER_DOMAIN;
+        service.put("dns_search", List.of(domain, "svc." + CLUSTER_DOMAIN));
         if (workload.containsKey("serviceName")) {
-          String namespace = at(resource, "metadata", "namespace");
           String host = pod + "." + workload.get("serviceName") + "." + namespace + ".svc";
-          service.put("networks", Map.of("default", Map.of("aliases", List.of(host))));
+          List<String> aliases = List.of(host, pod + "." + domain);
+          service.put("networks", Map.of("default", Map.of("aliases", aliases)));
           volumes.put(pod, Map.of());
         }
         services.put(pod, service);

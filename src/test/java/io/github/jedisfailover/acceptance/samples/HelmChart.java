@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.yaml.snakeyaml.Yaml;
@@ -50,6 +51,38 @@ public final class HelmChart {
     Path moved = Files.move(directory, directory.resolveSibling("moved"));
     Files.move(moved, Files.createDirectories(directory.resolve("charts")).resolve("redis"));
     Files.writeString(directory.resolve("Chart.yaml"), parent);
+  }
+
+  /** Replaces the copy's defaults, as {@code helm upgrade --reuse-values} does. */
+  void replaceDefaults(String values) throws IOException {
+    Files.writeString(directory.resolve("values.yaml"), values);
+  }
+
+  /**
+   * Makes the copy's lookups read the value {@code global.cluster}, which maps kinds and names to
+   * resources. The empty name stands for the list of a kind.
+   */
+  void simulateCluster() throws IOException {
+    Path checks = directory.resolve("templates/checks.yaml");
+    Files.writeString(
+        checks,
+        Files.readString(checks)
+            .replaceAll(
+                "lookup \"\\S+\" (\"\\w+\") \\S+ ([^\\s)]+)",
+                "dig $1 $2 (dict) \\$.Values.global.cluster"));
+  }
+
+  /** Returns the README's code blocks in a language, from the section with this heading. */
+  static List<String> documented(String heading, String language) {
+    String page = KubernetesSample.read("redis/README.md");
+    assertThat(page).contains("# " + heading + "\n");
+    String section = page.substring(page.indexOf("# " + heading + "\n")).split("\n#", 2)[0];
+    return Pattern.compile("(?s)```(\\w*)\n(.*?)```")
+        .matcher(section)
+        .results()
+        .filter(block -> block.group(1).equals(language))
+        .map(block -> block.group(2))
+        .toList();
   }
 
   record Result(int status, String output) {}
@@ -98,6 +131,10 @@ public final class HelmChart {
 
   Result template(String release, String... values) throws IOException {
     return helm(List.of("template", release, directory.toString(), "--namespace", "db"), values);
+  }
+
+  Result upgrade(String... values) throws IOException {
+    return helm(List.of("template", "shop", directory.toString(), "--is-upgrade"), values);
   }
 
   Result lint(String... values) throws IOException {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.samples;
 
 import static io.github.jedisfailover.docs.Manifest.at;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.jedisfailover.acceptance.samples.HelmChart.Release;
 import io.github.jedisfailover.acceptance.samples.HelmChart.Result;
@@ -31,6 +32,10 @@ class HelmChartIT {
       proxy: {enabled: true}
       monitors: {enabled: true, image: {repository: monitor, tag: "1.0"}, sentinelSecret: sentinel}
       """;
+  private static final String EMPTY_CLUSTER = "global: {cluster: {StatefulSet: {'': {items: []}}}}";
+  private static final String ZONE = "topology.kubernetes.io/zone";
+  private static final Path RELEASED_DEFAULTS =
+      Path.of("src/test/resources/released/chart-defaults-e9481d0f.yaml");
 
   private HelmChart chart;
 
@@ -163,6 +168,11 @@ class HelmChartIT {
           podSecurityContext: {runAsUser: 0}                | runAsUser
           failover: {nodes: "a:1"}                          | nodes
           monitors: {enabled: true}                         | monitors.image.repository
+          sidecars: [{name: exporter}]                      | image
+          sidecars: [{name: redis, image: a}]               | the chart's own container
+          extraVolumes: [{name: data}]                      | the chart's own volumes
+          proxy: {extraVolumes: [{name: config}]}           | proxy.extraVolumes
+          extraVolumeMounts: [{name: a, mountPath: /data/}] | would hide the servers' files
           fullnameOverride: shop.redis                      | cannot name a StatefulSet
           """)
   void aMistakeIsRejected(String values, String message) throws IOException {
@@ -211,6 +221,161 @@ class HelmChartIT {
     assertThat(file(release, "shop-redis", "hosts").split(" ")).hasSize(5);
     assertThat(KubernetesSample.read("app/dns.properties"))
         .endsWith(file(release, "shop-redis-monitor", "dns.properties"));
+  }
+
+  @Test
+  void aConfigMapHasTheApplicationsSettingsWithoutThePassword() throws IOException {
+    Release release = chart.render(PASSWORD, "failover: {hung-after: 20s}");
+    String settings = file(release, "shop-redis-client", "application.yml");
+    Map<String, String> values = at(new Yaml().load(settings), "jedis-failover");
+    assertThat(values)
+        .containsEntry("password", "${REDIS_PASSWORD}")
+        .containsEntry("hung-after", "20s");
+    assertThat(release.notes())
+        .contains(settings, file(release, "shop-redis-client", "dns.properties"));
+    assertThat(release.ofKind("ConfigMap").toString()).doesNotContain("change-me");
+    assertThat(chart.template("shop", EVERYTHING).output()).doesNotContain("helm.sh/hook");
+  }
+
+  @Test
+  void thePodsPreferDifferentZonesAndNeedNone() throws IOException {
+    Release release = chart.render(EVERYTHING);
+    for (Map<String, Object> servers : List.of(release.servers(), new KubernetesSample().redis())) {
+      List<Map<String, Object>> spread =
+          at(servers, "template", "spec", "topologySpreadConstraints");
+      assertThat(spread)
+          .extracting("topologyKey", "whenUnsatisfiable", "labelSelector")
+          .containsExactly(
+              tuple("kubernetes.io/hostname", "DoNotSchedule", servers.get("selector")),
+              tuple(ZONE, "ScheduleAnyway", servers.get("selector")));
+    }
+    for (Map<String, Object> deployment : release.ofKind("Deployment")) {
+      Object rules = at(deployment, "spec", "template", "spec", "affinity", "podAntiAffinity");
+      Map<String, Object> term =
+          at(rules, "preferredDuringSchedulingIgnoredDuringExecution", 0, "podAffinityTerm");
+      assertThat(term)
+          .containsEntry("topologyKey", ZONE)
+          .containsEntry("labelSelector", at(deployment, "spec", "selector"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'{}', redis:8.8", "'image: {repository: valkey/valkey}', valkey/valkey:8.1"})
+  void theDefaultImageHasAMinorVersion(String values, String image) throws IOException {
+    assertThat(KubernetesSample.container(chart.render(PASSWORD, values).servers()))
+        .containsEntry("image", image);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          512Mi      | null         | rejected
+          536870912  | 512MB        | rejected
+          1G         | 1000000000   | rejected
+          0.5Gi      | [1mb, 1g]    | rejected
+          513Mi      | null         | warned
+          1G         | 999m         | warned
+          "1e9"      | 700mb        | warned
+          805306367  | null         | warned
+          4Gi        | 0            | warned
+          768Mi      | null         | accepted
+          1500M      | 1g           | accepted
+          3221225472 | 2147483648   | accepted
+          """)
+  void theMemoryLimitIsComparedWithMaxmemory(String limit, String maxmemory, String outcome)
+      throws IOException {
+    String values =
+        "{resources: {limits: {memory: %s}}, config: {maxmemory: %s}}".formatted(limit, maxmemory);
+    Release release = chart.render(PASSWORD, values);
+    Map<String, String> annotations =
+        at(release.resource("StatefulSet", "shop-redis"), "metadata", "annotations");
+    boolean warns = !"accepted".equals(outcome);
+    assertThat(annotations.containsKey("jedis-failover/warning")).isEqualTo(warns);
+    assertThat(release.notes().contains("WARNING: resources.limits.memory")).isEqualTo(warns);
+
+    chart.simulateCluster();
+    Result installation = chart.template("shop", PASSWORD, values, EMPTY_CLUSTER);
+    assertThat(installation.output().startsWith("Error: "))
+        .as(installation.output())
+        .isEqualTo("rejected".equals(outcome));
+    assertThat(installation.output().contains("resources.limits.memory is")).isEqualTo(warns);
+  }
+
+  @Test
+  void anExistingInstallationKeepsItsLowMemoryLimit() throws IOException {
+    String values = "resources: {limits: {memory: 512Mi}}";
+    chart.simulateCluster();
+    assertThat(chart.template("shop", PASSWORD, values, EMPTY_CLUSTER).status()).isNotZero();
+    assertThat(chart.upgrade(PASSWORD, values, EMPTY_CLUSTER).status()).isZero();
+    for (String existing :
+        List.of(
+            "PersistentVolumeClaim: {data-shop-redis-0: {spec: {}}}",
+            "StatefulSet: {shop-redis: {metadata: {}, spec: {replicas: 3}}}")) {
+      String cluster = "global: {cluster: {" + existing + "}}";
+      assertThat(chart.render(PASSWORD, values, EMPTY_CLUSTER, cluster).notes())
+          .contains("WARNING");
+    }
+  }
+
+  @Test
+  void theReusedValuesOfAnEarlierReleaseRender() throws IOException {
+    chart.replaceDefaults(Files.readString(RELEASED_DEFAULTS));
+    Release release = chart.render(EVERYTHING);
+    assertThat(release.workloads()).hasSize(3);
+    assertThat(KubernetesSample.container(release.servers())).containsEntry("image", "redis:8");
+  }
+
+  /** The first rendering removes the IDs from the defaults, and an upgrade reuses the result. */
+  @Test
+  void theValuesForOpenShiftCanBeReused() throws IOException {
+    String values = HelmChart.documented("OpenShift", "yaml").get(0);
+    Release installed = chart.render(EVERYTHING, values);
+    assertThat(templates(installed).toString()).doesNotContain("runAsUser", "Group");
+    chart.replaceDefaults(
+        KubernetesSample.read("redis/values.yaml").replaceAll("\\{runAsUser: .*", "{}"));
+    assertThat(templates(chart.render(EVERYTHING, values))).isEqualTo(templates(installed));
+  }
+
+  @Test
+  void theDocumentedExporterIsARestrictedSidecarWithThePassword() throws IOException {
+    Release release =
+        chart.render(PASSWORD, HelmChart.documented("Sidecars and metrics", "yaml").get(0));
+    KubernetesSampleTest.assertRestricted(release.servers());
+    Object exporter = at(release.servers(), "template", "spec", "containers", 1);
+    List<Object> variables = at(KubernetesSample.container(release.servers()), "env");
+    assertThat(variables).containsAll(at(exporter, "env"));
+  }
+
+  @Test
+  void everyPodTakesAdditionsAsText() throws IOException {
+    String additions =
+        """
+        {sidecars: [{name: extra, image: "a:1", args: [%s], securityContext: {runAsUser: 7}}],
+         extraVolumes: [{name: extra, configMap: {name: %<s}}],
+         extraVolumeMounts: [{name: extra, mountPath: %<s}],
+         podLabels: {team: "true"}, podAnnotations: {note: %<s}}
+        """
+            .formatted("\"{{ fail 1 }}: #'\\n- $x\"");
+    Map<String, Object> given = new Yaml().load(additions);
+    Release release =
+        chart.render(EVERYTHING, additions, "{proxy: %s, monitors: %<s}".formatted(additions));
+    assertThat(templates(release))
+        .hasSize(3)
+        .allSatisfy(
+            template -> {
+              List<Object> containers = at(template, "spec", "containers");
+              assertThat(containers).hasSize(2).containsAll(at(given, "sidecars"));
+              List<Object> volumes = at(template, "spec", "volumes");
+              assertThat(volumes).hasSize(2).containsAll(at(given, "extraVolumes"));
+              List<Object> mounts = at(containers, 0, "volumeMounts");
+              assertThat(mounts).hasSizeGreaterThan(1).containsAll(at(given, "extraVolumeMounts"));
+              Map<String, Object> labels = at(template, "metadata", "labels");
+              assertThat(labels).containsAllEntriesOf(at(given, "podLabels"));
+              Map<String, Object> annotations = at(template, "metadata", "annotations");
+              assertThat(annotations).containsAllEntriesOf(at(given, "podAnnotations"));
+            });
   }
 
   @Test

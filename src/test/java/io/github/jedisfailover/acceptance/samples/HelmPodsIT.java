@@ -46,8 +46,8 @@ class HelmPodsIT {
     group.project.compose("restart " + FIRST);
     group.awaitReady();
     for (List<String> replaced : List.of(List.of(SECOND), List.of(FIRST), group.servers)) {
-      write("SET key value");
-      write("DEL key");
+      group.write("SET key value");
+      group.write("DEL key");
       group.replace(replaced);
       group.awaitReady();
       assertThat(group.redis(FIRST, "INFO replication")).contains("connected_slaves:2");
@@ -56,7 +56,7 @@ class HelmPodsIT {
 
   @Test
   void aGroupWithDataWaitsForTheRecoveryInTheReadme() throws Exception {
-    write("SET order paid");
+    group.write("SET order paid");
     for (List<String> replaced : List.of(List.of(SECOND), List.of(FIRST), group.servers)) {
       group.replace(replaced);
       for (String server : replaced) {
@@ -80,7 +80,7 @@ class HelmPodsIT {
 
   @Test
   void aFirstServerThatHasLostItsVolumeIsNotPromoted() {
-    write("SET order paid");
+    group.write("SET order paid");
     group.project.compose("rm --stop --force " + FIRST);
     group.project.run("docker volume rm " + group.project.name + "_" + FIRST);
     group.project.compose("up --detach " + FIRST);
@@ -88,6 +88,32 @@ class HelmPodsIT {
     group.awaitLog(FIRST, "has data or election state");
     assertThat(group.redis(FIRST, "ROLE")).startsWith("slave");
     assertThat(group.redis(SECOND, "GET order")).isEqualTo("paid");
+  }
+
+  @Test
+  void volumesWithOnlyASnapshotStartWithItsData() throws IOException {
+    group.write("SET order paid");
+    for (String server : group.servers) {
+      group.redis(server, "SAVE");
+      group.shell(server, "rm -r /data/appendonly* /data/redis.conf");
+    }
+    group.replace(group.servers);
+
+    for (String server : group.servers) {
+      group.awaitLog(server, "The group ");
+      await().untilAsserted(() -> assertThat(group.redis(server, "GET order")).isEqualTo("paid"));
+    }
+  }
+
+  @Test
+  void aServerThatRanWithoutAnAppendOnlyFileStartsWithItsSnapshot() throws IOException {
+    group.write("SET order paid");
+    group.redis(THIRD, "SAVE");
+    group.shell(THIRD, "rm -r /data/appendonly*; echo appendonly no >>/data/redis.conf");
+    group.replace(List.of(THIRD));
+
+    group.awaitLog(THIRD, "The group ");
+    await().untilAsserted(() -> assertThat(group.redis(THIRD, "GET order")).isEqualTo("paid"));
   }
 
   @Test
@@ -99,6 +125,57 @@ class HelmPodsIT {
         .untilAsserted(
             () ->
                 assertThat(group.redis(THIRD, "INFO replication")).contains("connected_slaves:2"));
+  }
+
+  @Test
+  void aPromotionJustBeforeTheScriptsCommandIsNotUndone() {
+    String log = runFirstMasterWith("*REPLICAOF*", "redis-cli -h " + SECOND + " REPLICAOF NO ONE");
+
+    assertThat(group.redis(SECOND, "ROLE")).startsWith("master");
+    assertThat(log).contains("is a second master");
+  }
+
+  /** The roles change after the survey has read the first two servers. */
+  @Test
+  void aSwitchoverDuringTheScriptsSurveyIsNotUndone() {
+    String master = group.address(SECOND);
+    String switchover =
+        """
+        redis-cli -h %s REPLICAOF NO ONE
+        for server in %s %s; do redis-cli -h $server REPLICAOF %s 6379; done
+        """
+            .formatted(SECOND, FIRST, THIRD, master);
+    runFirstMasterWith("*" + THIRD + "*", switchover);
+
+    assertThat(group.redis(SECOND, "ROLE")).startsWith("master");
+    for (String replica : List.of(FIRST, THIRD)) {
+      assertThat(group.redis(replica, "INFO replication")).contains("master_host:" + master);
+    }
+  }
+
+  /**
+   * Runs first-master.sh while the second server has no role. The change runs once, before the
+   * first call of redis-cli whose arguments and input match the pattern.
+   */
+  private String runFirstMasterWith(String pattern, String change) {
+    // Only this run of the script may assign the role that is removed here.
+    group.servers.forEach(server -> group.awaitLog(server, "The group "));
+    group.redis(SECOND, "REPLICAOF 127.0.0.1 1");
+    return group.shell(
+        FIRST,
+        """
+        intercept() {
+          input=$(cat)
+          case "$* $input" in
+            %s) [ -e /data/changed ] || { %s
+              } >/data/changed ;;
+          esac
+          printf '%%s\\n' "$input" | redis-cli "$@"
+        }
+        alias redis-cli=intercept
+        . /etc/redis/first-master.sh
+        """
+            .formatted(pattern, change));
   }
 
   @Test
@@ -116,13 +193,5 @@ class HelmPodsIT {
     group.replace(List.of(THIRD));
 
     group.awaitLog(THIRD, "REDIS_PASSWORD contains a line break");
-  }
-
-  /** Returns when all servers have the same number of keys. */
-  private void write(String command) {
-    await().untilAsserted(() -> assertThat(group.redis(FIRST, command)).isIn("OK", "1"));
-    String keys = group.redis(FIRST, "DBSIZE");
-    await()
-        .until(() -> group.servers.stream().allMatch(s -> group.redis(s, "DBSIZE").equals(keys)));
   }
 }

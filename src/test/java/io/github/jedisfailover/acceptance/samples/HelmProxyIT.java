@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.samples;
 
+import static io.github.jedisfailover.docs.Manifest.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -116,6 +117,42 @@ class HelmProxyIT {
     awaitProbe(200);
   }
 
+  @Test
+  void itFollowsServersToNewAddresses() throws Exception {
+    install(3);
+    String former = writeToAMasterOtherThan("", "a");
+    group.write("DEL list");
+
+    group.replace(group.servers);
+
+    writeToAMasterOtherThan(former, "b");
+  }
+
+  @Test
+  void itIsReadyWhileItReachesAnyServerAndLiveWithoutOne() throws Exception {
+    install(3);
+    Map<String, Object> container =
+        KubernetesSample.container(
+            at(group.release.resource("Deployment", "shop-redis-proxy"), "spec"));
+    assertThat(container).containsKey("readinessProbe").doesNotContainKey("startupProbe");
+    String readiness = at(container, "readinessProbe", "httpGet", "path");
+    String liveness = at(container, "livenessProbe", "httpGet", "path");
+    group.write("SET order paid");
+
+    group.project.compose("kill " + String.join(" ", group.servers));
+    awaitProbe(readiness, 503);
+    assertThat(probe(liveness)).isEqualTo(200);
+
+    // The names of stopped containers do not resolve.
+    group.project.compose("restart " + PROXY);
+    awaitProbe(liveness, 200);
+    assertThat(probe(readiness)).isEqualTo(503);
+
+    group.replace(List.of("shop-redis-1"));
+    awaitProbe(readiness, 200);
+    assertIsRefusing();
+  }
+
   /** Otherwise the kubelet would restart a proxy that is merely full. */
   @Test
   void itAnswersProbesAtItsLimitOfConnections() throws Exception {
@@ -173,9 +210,13 @@ class HelmProxyIT {
   }
 
   private void awaitProbe(int status) {
-    await("the probe returns " + status)
+    awaitProbe("/master", status);
+  }
+
+  private void awaitProbe(String path, int status) {
+    await(path + " returns " + status)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(() -> probe("/master") == status);
+        .until(() -> probe(path) == status);
   }
 
   private int probe(String path) throws IOException {
