@@ -73,8 +73,9 @@ backend reachable
   tcp-check expect min-recv 3 on-error "The server rejects the password" string +OK
 {{- end }}
 
+{{/* With "init-addr none", the start does not wait for DNS. */}}
 {{- define "redis.haproxyServers" }}
-  default-server resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip init-addr libc,none
+  default-server resolvers cluster resolve-prefer ipv4 resolve-opts allow-dup-ip init-addr none
   {{- $name := include "redis.name" . }}
   {{- range until (int .Values.nodes) }}
   server {{ $name }}-{{ . }} "{{ $name }}-{{ . }}.${SERVICE_DOMAIN}:6379"
