@@ -98,7 +98,7 @@ class HelmProceduresIT {
       if (line.startsWith("kubectl delete pvc data-")) {
         deletedVolumes.add(words.get(3).substring("data-".length()));
       } else if (line.startsWith("kubectl delete pod ")) {
-        deletePods(words.subList(3, words.size()));
+        deletePods(words.stream().filter(group.servers::contains).toList());
       } else {
         execute(line);
       }
