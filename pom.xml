@@ -901,6 +901,31 @@
               <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
+          <execution>
+            <id>site-sources</id>
+            <phase>${site.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/build/steps.xml" target="site-sources" dir="${project.basedir}" inheritRefs="true"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The same step for "mvn site". -->
+            <id>sources-of-the-site</id>
+            <phase>pre-site</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <ant antfile="src/build/steps.xml" target="site-sources" dir="${project.basedir}" inheritRefs="true"/>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -952,6 +977,7 @@
           <!-- The pages and the javadoc; no reports about the project itself. -->
           <generateReports>false</generateReports>
           <skipDeploy>true</skipDeploy>
+          <siteDirectory>${project.build.directory}/site-sources</siteDirectory>
         </configuration>
         <dependencies>
           <dependency>

@@ -128,4 +128,17 @@
     <property name="slowest" value="No test has run."/>
     <echo level="info" message="The slowest test classes:${line.separator}${slowest}"/>
   </target>
+
+  <!-- Copies the site's sources, and makes the changelog their upgrade page. -->
+  <target name="site-sources">
+    <delete dir="${project.build.directory}/site-sources"/>
+    <copy todir="${project.build.directory}/site-sources">
+      <fileset dir="src/site"/>
+    </copy>
+    <copy file="CHANGELOG.md" tofile="${project.build.directory}/site-sources/markdown/reference/upgrading.md" overwrite="true" encoding="UTF-8">
+      <filterchain>
+        <replacestring from="](src/site/markdown/" to="](../"/>
+      </filterchain>
+    </copy>
+  </target>
 </project>

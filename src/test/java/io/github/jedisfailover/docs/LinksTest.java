@@ -50,8 +50,11 @@ class LinksTest {
     }
     // The generated site derives other IDs from headings, so its pages need explicit anchors.
     return headings(target).contains(parts[1])
-        && (!page.startsWith("src/site")
-            || Files.readString(target).contains("<a id=\"" + parts[1] + "\">"));
+        && (!isOnTheSite(page) || Files.readString(target).contains("<a id=\"" + parts[1] + "\">"));
+  }
+
+  private static boolean isOnTheSite(Path page) {
+    return page.startsWith("src/site") || page.endsWith("CHANGELOG.md");
   }
 
   private static List<String> headings(Path page) throws IOException {

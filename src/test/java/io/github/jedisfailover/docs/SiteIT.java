@@ -57,6 +57,17 @@ class SiteIT {
     assertThat(links).isGreaterThan(200);
   }
 
+  @Test
+  void theUpgradePageHasEachVersionOfTheChangelog() throws IOException {
+    List<String> versions =
+        Files.readAllLines(Path.of("CHANGELOG.md")).stream()
+            .filter(line -> line.startsWith("## "))
+            .map(line -> ">" + line.substring(3) + "</h2>")
+            .toList();
+    assertThat(versions).isNotEmpty();
+    assertThat(SITE.resolve("reference/upgrading.html")).content().contains(versions);
+  }
+
   /** Nothing is loaded from elsewhere: the site is readable without a network. */
   @Test
   void nothingIsLoadedFromOutside() throws IOException {
