@@ -1,4 +1,4 @@
-# An application with voters. It is not part of kustomization.yaml; see reference/voters-on-kubernetes.md in the manual.
+# An application with voters. It is not part of kustomization.yaml; see voters.md#kubernetes in the manual.
 apiVersion: v1
 kind: Service
 metadata:

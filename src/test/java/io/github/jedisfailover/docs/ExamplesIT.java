@@ -40,6 +40,7 @@ class ExamplesIT {
               "README.md",
               "src/site/markdown/getting-started.md",
               "src/site/markdown/migration.md",
+              "src/site/markdown/reference/client-types.md",
               "src/site/markdown/voters.md")
           .map(Path::of)
           .toList();

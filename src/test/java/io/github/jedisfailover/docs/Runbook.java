@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class Runbook {
   private static final Path PAGE = Path.of("src/site/markdown/runbook.md");
   private static final Path WITH_VOTERS = Path.of("src/test/resources/docs/runbook-with-voters.md");
+  private static final Path HEALTHY = Path.of("src/test/resources/docs/runbook-healthy-status.md");
   private static final Pattern SHOWN =
       Pattern.compile("```\\n([^\\n]+)\\n```\\s+```text\\n(.*?)```", Pattern.DOTALL);
 
@@ -48,8 +49,12 @@ final class Runbook {
 
   private Runbook() {}
 
+  /** Returns the sections that have a code block. */
   static List<Incident> incidents() {
-    return Stream.of(PAGE, WITH_VOTERS).flatMap(page -> incidents(page).stream()).toList();
+    return Stream.of(PAGE, HEALTHY, WITH_VOTERS)
+        .flatMap(page -> incidents(page).stream())
+        .filter(incident -> incident.text().contains("```"))
+        .toList();
   }
 
   private static List<Incident> incidents(Path page) {

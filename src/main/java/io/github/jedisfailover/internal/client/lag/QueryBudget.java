@@ -11,6 +11,8 @@ import org.jspecify.annotations.NullMarked;
  * debt is below its limit. A load whose reads always need newer writes than the last query covers
  * reaches that limit, and then causes about 25 queries a second.
  *
+ * <p>The limit allows a burst of 128 queries, and two reads that replicas serve repay one query.
+ *
  * @param askedNanos when the last query was made
  * @param repaidNanos when time alone will have repaid the debt
  */

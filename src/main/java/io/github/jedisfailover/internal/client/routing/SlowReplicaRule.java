@@ -14,6 +14,9 @@ import org.jspecify.annotations.NullMarked;
  * Replicas are only compared with each other, so a pause of the JVM, which delays the reads at all
  * of them, has no effect.
  *
+ * <p>A replica becomes slow if it delays at least 15 % of its reads by more than 5 ms, and four
+ * times as many as another replica.
+ *
  * @param <N> stands for a replica
  */
 @NullMarked

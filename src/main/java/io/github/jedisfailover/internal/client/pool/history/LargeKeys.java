@@ -12,6 +12,8 @@ import redis.clients.jedis.CommandArguments;
  * use the pool. Too many entries send further calls to the pool, and never a large key back to the
  * shared connection. Thread-safe.
  *
+ * <p>Two {@link KeyFilter}s are consulted, so a constant load can double their rate of mistakes.
+ *
  * <p>A large reply for several keys may consist of small values. It therefore affects only calls of
  * the same command with a similar number of keys, at least one of which it has named.
  */

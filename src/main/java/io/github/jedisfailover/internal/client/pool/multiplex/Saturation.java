@@ -12,6 +12,9 @@ import org.jspecify.annotations.NullMarked;
  * is the time that sent calls took beyond the fastest round trip, divided by the elapsed time. The
  * wait for a batch does not count, so batching cannot keep a connection saturated.
  *
+ * <p>The limit for that number is two, plus four for each millisecond of the round trip. With a
+ * round trip of 1 ms, a connection is therefore saturated above six waiting calls.
+ *
  * <p>One thread at a time reports replies. Any thread may use the other methods.
  */
 @NullMarked
