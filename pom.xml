@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
-  <!-- Gradle reads the module metadata (src/gradle/module.json) only if it finds the next line. -->
+  <!-- Gradle reads the module metadata (src/assembly/module.json) only if it finds the next line. -->
   <!-- do_not_remove: published-with-gradle-metadata -->
   <modelVersion>4.0.0</modelVersion>
 
@@ -23,7 +23,7 @@
   </licenses>
 
   <properties>
-    <revision>0.1.0-SNAPSHOT</revision>
+    <revision>0.10.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -728,7 +728,7 @@
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>src/sentinel/assembly.xml</descriptor>
+                <descriptor>src/assembly/sentinel.xml</descriptor>
               </descriptors>
               <archive>
                 <manifest>
@@ -749,7 +749,7 @@
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>src/cli/assembly.xml</descriptor>
+                <descriptor>src/assembly/cli.xml</descriptor>
               </descriptors>
               <archive>
                 <manifest>

@@ -53,7 +53,7 @@
       <matches string="${project.version}" pattern="SNAPSHOT$"/>
     </condition>
     <property name="metadata" location="${project.build.directory}/${finalName}.module"/>
-    <copy file="src/gradle/module.json" tofile="${metadata}" encoding="UTF-8" overwrite="true">
+    <copy file="src/assembly/module.json" tofile="${metadata}" encoding="UTF-8" overwrite="true">
       <filterchain>
         <expandproperties/>
       </filterchain>
@@ -66,7 +66,7 @@
     <property name="jar" location="${project.build.directory}/${finalName}-sentinel.jar"/>
     <property name="archive" location="${project.build.directory}/${finalName}-sentinel-${java.runtime.version}.jsa"/>
     <property name="rehearsal" location="${project.build.directory}/rehearsal"/>
-    <copy file="src/sentinel/launcher.sh" tofile="${launcher}" overwrite="true">
+    <copy file="src/assembly/launcher.sh" tofile="${launcher}" overwrite="true">
       <filterset>
         <filter token="project.build.finalName" value="${finalName}"/>
       </filterset>

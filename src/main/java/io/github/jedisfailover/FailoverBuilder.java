@@ -415,9 +415,9 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * Deadline of one call with all its waits and repeats, 1 ms to 1 h; default 10 s. A reply that is
-   * already being waited for is bounded by the socket timeout instead, except with {@link
-   * #retryWrites}.
+   * Deadline of one call with all its waits and repeats, 1 ms to 1 h; default 10 s, or 15 s with
+   * {@link Preset#RECOMMENDED}. A reply that is already being waited for is bounded by the socket
+   * timeout instead, except with {@link #retryWrites}.
    *
    * @param timeout the duration, in whole milliseconds
    * @return this builder

@@ -23,17 +23,14 @@ import redis.clients.jedis.providers.ConnectionProvider;
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
  *     .preset(Preset.RECOMMENDED)
  *     .build();
- * RedisClient redis = RedisClient.builder()
- *     .clientConfig(ha.clientConfig())
- *     .connectionProvider(ha.connectionProvider())
- *     .commandExecutor(ha.commandExecutor())
- *     .build();
+ * RedisClient redis = ha.redisClient();
  * }</pre>
  *
- * <p>Pass all three. Without the configuration Jedis asks a connection for its protocol.
- * Subscriptions of a {@code RedisClient} end with an exception at a switch; {@link
- * RedisFailoverClient} keeps them up. Closing the {@code RedisClient} closes this object, and the
- * other way round. Thread-safe.
+ * <p>If you build the {@code RedisClient} yourself, pass it {@link #clientConfig()}, {@link
+ * #connectionProvider()} and {@link #commandExecutor()}. Without the configuration Jedis asks a
+ * connection for its protocol. Subscriptions of a {@code RedisClient} end with an exception at a
+ * switch; {@link RedisFailoverClient} keeps them up. Closing the {@code RedisClient} closes this
+ * object, and the other way round. Thread-safe.
  */
 public class RedisFailover implements AutoCloseable {
   private final ClientRuntime runtime;

@@ -48,7 +48,7 @@ class JarContentsTest {
 
   @Test
   void theSentinelJarIncludesEveryPackageThatItNeeds() throws IOException {
-    String assembly = Files.readString(Path.of("src/sentinel/assembly.xml"));
+    String assembly = Files.readString(Path.of("src/assembly/sentinel.xml"));
     Set<String> missing = new TreeSet<>();
     for (JavaClass c : reachedFrom(c -> c.getName().endsWith(".sentinel.Main"), c -> true)) {
       String packagePath = c.getPackageName().replace('.', '/');

@@ -29,7 +29,8 @@ final class Launcher {
   static Path install(Path project, Path directory) throws IOException {
     StringJoiner classPath = new StringJoiner(" ");
     classPath.add(project.resolve("target/classes").toRealPath().toUri().toString());
-    classPath.add(project.resolve("src/sentinel/resources").toRealPath().toUri().toString());
+    classPath.add(
+        project.resolve("src/assembly/sentinel-resources").toRealPath().toUri().toString());
     for (Class<?> library : new Class<?>[] {Jedis.class, ObjectPool.class, Logger.class}) {
       classPath.add(library.getProtectionDomain().getCodeSource().getLocation().toString());
     }
@@ -41,7 +42,7 @@ final class Launcher {
         JarOutputStream jar = new JarOutputStream(file, manifest)) {
       jar.finish();
     }
-    String script = Files.readString(project.resolve("src/sentinel/launcher.sh"));
+    String script = Files.readString(project.resolve("src/assembly/launcher.sh"));
     Path launcher = directory.resolve("jedis-failover-sentinel");
     Files.writeString(launcher, script.replace("@project.build.finalName@", "classes"));
     return Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));

@@ -4,10 +4,10 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.startup.RehearsalGate;
-import io.github.jedisfailover.internal.monitor.core.CoreWarmUp;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.MonitorCore;
+import io.github.jedisfailover.internal.monitor.election.ElectionWarmUp;
 import io.github.jedisfailover.internal.monitor.listener.ListenerSetup;
 import io.github.jedisfailover.internal.monitor.listener.RespListener;
 import io.github.jedisfailover.internal.monitor.listener.RunningCore;
@@ -77,7 +77,8 @@ public final class OpenMonitor implements AutoCloseable {
    * @param copies that the groups count
    */
   public void rehearse(int copies) {
-    rehearse(new AtomicBoolean(), REHEARSALS, threads, clock, () -> CoreWarmUp.play(copies));
+    // A voter has the same core as the leader of node election.
+    rehearse(new AtomicBoolean(), REHEARSALS, threads, clock, () -> ElectionWarmUp.play(copies));
   }
 
   /** As {@link #rehearse(int)}, for a monitor without a port. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPortMapper;
 
@@ -81,13 +81,10 @@ class StarvedStartIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ElectionWarmUp", "CoreWarmUp", "CircuitBreakerStateMachine"})
-  void theRehearsalFollowsTheStart(String rehearsal) {
+  @CsvSource({"ElectionWarmUp, false", "ElectionWarmUp, true", "CircuitBreakerStateMachine, false"})
+  void theRehearsalFollowsTheStart(String rehearsal, boolean asVoter) {
     String voter = "127.0.0.1:" + servers.ports().any("127.0.0.1");
-    String mode =
-        "CoreWarmUp".equals(rehearsal)
-            ? "monitors=" + voter + "&listen=" + voter
-            : "election=nodes";
+    String mode = asVoter ? "monitors=" + voter + "&listen=" + voter : "election=nodes";
     try (ServingJvm application = starting(mode + "&startTimeout=1m")) {
       await()
           .failFast(() -> hasLoaded(rehearsal))

@@ -102,6 +102,7 @@ final class DoctorCommand implements Callable<Integer> {
         DoctorText.lines(facts, findings, around.terminal())
             .forEach(around.terminal().out()::println);
         around.terminal().remark(collector.others(facts));
+        around.terminal().remark(LocalGroup.remark(facts, findings));
       }
       around.terminal().out().flush();
       return status;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.core.settings.Periods;
@@ -47,7 +48,13 @@ class SettingsTest {
   @Test
   void secretsAreNeverShown() {
     Login login = new Login("admin", "s3cret");
-    assertThat(PLAIN.withLogin(login).toString()).doesNotContain("s3cret").doesNotContain("admin");
+    assertThat(
+            PLAIN
+                .with(MasterOption.AUTH_USER, login.user())
+                .with(MasterOption.AUTH_PASS, login.password())
+                .toString())
+        .doesNotContain("s3cret")
+        .doesNotContain("admin");
     assertThat(GlobalSettings.DEFAULT.withLogin(login).toString()).doesNotContain("s3cret");
   }
 

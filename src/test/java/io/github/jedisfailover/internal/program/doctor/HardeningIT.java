@@ -89,11 +89,26 @@ class HardeningIT {
   }
 
   @Test
+  void theFindingsAboutALocalGroupConcernProductionAndKeepTheExitStatus() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisNode node = servers.start();
+
+      Printed text = doctor(node, "");
+
+      assertThat(text.out()).containsIgnoringWhitespaces("the findings concern production");
+      assertThat(text.status()).isOne();
+      assertThat(doctor(node, "", "--json").out()).doesNotContain("loopback addresses");
+    }
+  }
+
+  @Test
   void connectionsNearTheLimitAreFound() {
     List<Jedis> idle = new ArrayList<>();
     try (RedisServers servers = RedisServers.open()) {
       RedisNode node = servers.start("--maxclients", "40");
-      assertThat(doctor(node, "").out()).doesNotContain("maxclients").contains("Use node election");
+      assertThat(doctor(node, "").out())
+          .doesNotContain("maxclients")
+          .contains("Start an application with preset: recommended");
       for (int i = 0; i < 32; i++) {
         idle.add(new Jedis(node.address().host(), node.port()));
         idle.get(i).ping();

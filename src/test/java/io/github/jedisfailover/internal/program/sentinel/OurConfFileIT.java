@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.store.ConfFile;
@@ -108,7 +107,8 @@ class OurConfFileIT {
             .withOptions(
                 new MasterSettings("ours of old", 2, 1500, 2500, 3)
                     .with(MasterOption.NOTIFICATION_SCRIPT, script)
-                    .withLogin(new Login("'u'", "p w"))
+                    .with(MasterOption.AUTH_USER, "'u'")
+                    .with(MasterOption.AUTH_PASS, "p w")
                     .with(MasterOption.REBOOT_DOWN_AFTER, 9)
                     .withRenamed(Map.of("config", "")))
             .withMemory(

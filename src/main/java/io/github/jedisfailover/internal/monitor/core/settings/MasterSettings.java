@@ -137,10 +137,6 @@ public record MasterSettings(
     return new MasterSettings(name, next, renamed);
   }
 
-  public MasterSettings withLogin(Login next) {
-    return with(MasterOption.AUTH_USER, next.user()).with(MasterOption.AUTH_PASS, next.password());
-  }
-
   /** The same name again ends a renaming. */
   public MasterSettings withRenamed(String command, String to) {
     Map<String, String> next = new TreeMap<>(renamed);

@@ -87,11 +87,6 @@ public final class MasterTerm {
     return decision;
   }
 
-  /** The time since which the current row of the table applies. */
-  long decidedAt() {
-    return decidedAt;
-  }
-
   /**
    * @param holdMillis how long a row must apply before the master counts as down for it
    */

@@ -17,7 +17,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
-import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.util.Arrays;
 import java.util.List;
@@ -89,7 +89,8 @@ class OperatorRuleTest {
 
     MasterSettings expected =
         new MasterSettings(GROUP, 3, 700, 9_000, 4)
-            .withLogin(new Login("u", "p"))
+            .with(MasterOption.AUTH_USER, "u")
+            .with(MasterOption.AUTH_PASS, "p")
             .withRenamed("config", "hidden");
     assertThat(settings()).isEqualTo(expected);
     List<CoreAction.Persist> stored = s.all(CoreAction.Persist.class);

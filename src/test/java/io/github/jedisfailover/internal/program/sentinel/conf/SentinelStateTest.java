@@ -63,7 +63,8 @@ class SentinelStateTest {
                 .with(MasterOption.REBOOT_DOWN_AFTER, 5)
                 .with(MasterOption.NOTIFICATION_SCRIPT, "/n.sh")
                 .with(MasterOption.CLIENT_RECONFIG_SCRIPT, "/r.sh")
-                .withLogin(new Login("user", "secret"))
+                .with(MasterOption.AUTH_USER, "user")
+                .with(MasterOption.AUTH_PASS, "secret")
                 .withRenamed(Map.of("config", "guess")));
   }
 

@@ -37,7 +37,10 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>src/notices</directory>
+      <directory>src/assembly</directory>
+      <includes>
+        <include>THIRD-PARTY.txt</include>
+      </includes>
       <outputDirectory>/META-INF</outputDirectory>
     </fileSet>
   </fileSets>

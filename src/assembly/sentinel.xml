@@ -29,7 +29,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>src/sentinel/resources</directory>
+      <directory>src/assembly/sentinel-resources</directory>
       <outputDirectory>/</outputDirectory>
     </fileSet>
     <fileSet>
@@ -40,7 +40,10 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>src/notices</directory>
+      <directory>src/assembly</directory>
+      <includes>
+        <include>THIRD-PARTY.txt</include>
+      </includes>
       <outputDirectory>/META-INF</outputDirectory>
     </fileSet>
   </fileSets>
