@@ -125,6 +125,7 @@ class ModuleReadsIT {
   }
 
   /** Only the node matters, because Jedis cannot parse the stand-in's reply. */
+  @SuppressWarnings("deprecation") // Applications still use this iteration.
   private static void iterated(RedisFailoverClient redis, int page) {
     assertThatThrownBy(redis.ftSearchIteration(10, "index", new Query("page" + page))::nextBatch)
         .isInstanceOf(NullPointerException.class);

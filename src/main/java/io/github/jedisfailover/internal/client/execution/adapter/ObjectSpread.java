@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,7 +54,7 @@ final class ObjectSpread {
 
   /** Never blocks. */
   long generation(List<Lane> inTurn) {
-    List<Lane> before = known.get();
+    List<Lane> before = Objects.requireNonNull(known.get());
     if (!before.equals(inTurn) && known.compareAndSet(before, inTurn)) {
       List<NodePool> pools = inTurn.stream().map(Lane::pool).toList();
       missing.keySet().retainAll(pools);
