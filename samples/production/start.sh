@@ -130,6 +130,47 @@ replace() {
   sync "${target%/*}/" || fail "Cannot flush the directory of $target."
 }
 
+# Succeeds if the snapshot or append-only file $1 certainly has no keys. Commands follow a SELECT, and the checker ignores them.
+is_empty() {
+  [ -s "$1" ] || return 0
+  [ -n "$(find -H "$1" -size -16)" ] && ! grep -q SELECT "$1" && report=$("$checker" "$1" 2>&1) &&
+    printf '%s\n' "$report" | grep -q ' 0 keys read'
+}
+
+# Redis ignores a snapshot beside an append-only file, and later overwrites it. The arguments are the append-only file's parts.
+protect_snapshot() {
+  [ -s "$snapshot" ] || return 0
+  empty=yes newer=''
+  for file; do
+    case $file in *.manifest) continue ;; esac
+    [ -f "$file" ] || continue
+    is_empty "$file" || empty=''
+    [ -z "$(find -H "$file" -newer "$snapshot")" ] || newer=yes
+  done
+  ! is_empty "$snapshot" || return 0
+  # Times prove nothing, because an interrupted initial sync also leaves a newer snapshot. But with this script's umask,
+  # Redis writes no file that all users can read.
+  added=$(find -H "$snapshot" -perm -004) || :
+  if [ -n "$added" ] && [ -n "$empty" ] && [ -z "$newer" ] && [ "$had_aof" = yes ]; then
+    fail "$snapshot was added beside an empty append-only file, so Redis would start empty. To load the snapshot, which can replace the other nodes' data, move $found_aof away and rename the snapshot to $aof. Otherwise, move the snapshot away."
+  elif [ -n "$added$empty" ]; then
+    if { rm -f "$snapshot.ignored" && ln "$snapshot" "$snapshot.ignored"; } || mv "$snapshot" "$snapshot.ignored"; then
+      log "Redis loads the append-only file and ignores $snapshot, which is kept as $snapshot.ignored. Delete that file if you do not need it."
+    else
+      log "Redis loads the append-only file, and will overwrite $snapshot, which cannot be kept under another name."
+    fi
+  fi
+}
+
+# A damaged copy would take precedence over a corrected snapshot.
+check_snapshot() {
+  if ! command -v "$checker" >/dev/null; then
+    log "$snapshot is not checked, because $checker is missing."
+  elif ! "$checker" "$snapshot" >&2; then
+    fail "$snapshot is damaged or comes from a newer server. Replace it, or move it away."
+  fi
+}
+
 case ${2:---} in --*) fail "$usage" ;; esac
 state=$(absolute "$1")
 shift
@@ -182,6 +223,8 @@ elif [ -n "$leftover" ]; then
 fi
 
 # Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.
+checker=$(absolute "$(command -v "${REDIS_SERVER:-redis-server}")")
+checker=${checker%-server}-check-rdb
 found_aof=''
 [ ! -e "$aof" ] || found_aof=$PWD/$aof
 [ ! -e "$aof_directory/$aof.manifest" ] || found_aof=$PWD/$aof_directory
@@ -194,9 +237,13 @@ case $appendonly in
       done
       # The leader recognizes a master that restarts empty, but not always one that restarts with old data.
       [ -z "$had_aof" ] || fail "The append-only file is missing, and $PWD/$snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+      check_snapshot
       # A snapshot is a valid append-only file.
       log "There is no append-only file, so it is created from $PWD/$snapshot."
       replace "$PWD/$aof" cat -- "$snapshot"
+    elif [ -n "$found_aof" ]; then
+      # shellcheck disable=SC2046
+      protect_snapshot "$aof" $(set +f && printf '%s\n' "$aof_directory/$aof"*)
     fi
     ;;
   *)

@@ -71,11 +71,29 @@ is_attached() {
   [ "${current%"/slave/$master/6379"}" != "$current" ]
 }
 
+# Sets "now" in hundredths of a second.
+clock() {
+  read -r now _ </proc/uptime
+  now=$((${now%.*} * 100 + 1${now#*.} - 100))
+}
+
 # The scripts of all servers choose the same master, so they can run at the same time.
+# Reads all roles again, the first server's last, and promotes that server only if they are unchanged and recent.
 promote() {
-  server=${servers# } server=${server%% *} address=${server%%/*}
-  refresh
-  [ "$current" != "$server" ] || send "$address" 'REPLICAOF NO ONE' | grep -q '^OK'
+  first=${servers# } first=${first%% *}
+  clock
+  deadline=$((now + 100))
+  for server in ${servers#" $first"} $first; do
+    address=${server%%/*} deadline=$((deadline + 30))
+    refresh
+    [ "$current" = "$server" ] || return 0
+  done
+  clock
+  if [ "$now" -gt "$deadline" ]; then
+    obstacle='faster replies from the servers'
+  else
+    send "$address" 'REPLICAOF NO ONE' | grep -q '^OK'
+  fi
 }
 
 # Leaves a server alone if its role has changed since the survey.

@@ -9,6 +9,7 @@ set -eu
 : "${REDIS_HOSTS:?}" "${REDIS_PASSWORD:?}"
 scripts=${0%/*}
 conf=/data/redis.conf
+checker=$(command -v valkey-check-rdb || echo redis-check-rdb)
 umask 077
 
 quoted() {
@@ -31,6 +32,50 @@ setting() {
   done | sed -n '$p'
 }
 
+# Succeeds if the snapshot or append-only file $1 certainly has no keys. Commands follow a SELECT, and the checker ignores them.
+is_empty() {
+  [ -s "$1" ] || return 0
+  [ -n "$(find -H "$1" -size -16)" ] && ! grep -q SELECT "$1" && report=$("$checker" "$1" 2>&1) &&
+    printf '%s\n' "$report" | grep -q ' 0 keys read'
+}
+
+# Redis ignores a snapshot beside an append-only file, and later overwrites it. The arguments are the append-only file's parts.
+protect_snapshot() {
+  [ -s "$snapshot" ] || return 0
+  empty=yes newer=''
+  for file; do
+    case $file in *.manifest) continue ;; esac
+    [ -f "$file" ] || continue
+    is_empty "$file" || empty=''
+    [ -z "$(find -H "$file" -newer "$snapshot")" ] || newer=yes
+  done
+  if [ "$had_aof" = no ] && [ -z "$newer" ]; then
+    fail "The server last ran with appendonly off, and $snapshot is newer than $found. To load the snapshot, move $found away. Otherwise, move the snapshot away."
+  fi
+  ! is_empty "$snapshot" || return 0
+  # Times prove nothing, because an interrupted initial sync also leaves a newer snapshot. But with this script's umask,
+  # Redis writes no file that all users can read.
+  added=$(find -H "$snapshot" -perm -004) || :
+  if [ -n "$added" ] && [ -n "$empty" ] && [ -z "$newer" ] && [ "$had_aof" = yes ]; then
+    fail "$snapshot was added beside an empty append-only file, so Redis would start empty. To load the snapshot, which can replace the other nodes' data, move $found away and rename the snapshot to $aof. Otherwise, move the snapshot away."
+  elif [ -n "$added$empty" ]; then
+    if { rm -f "$snapshot.ignored" && ln "$snapshot" "$snapshot.ignored"; } || mv "$snapshot" "$snapshot.ignored"; then
+      echo "Redis loads the append-only file and ignores $snapshot, which is kept as $snapshot.ignored. Delete that file if you do not need it."
+    else
+      echo "Redis loads the append-only file, and will overwrite $snapshot, which cannot be kept under another name."
+    fi
+  fi
+}
+
+# A damaged copy would take precedence over a corrected snapshot.
+check_snapshot() {
+  if ! command -v "$checker" >/dev/null; then
+    echo "$snapshot is not checked, because $checker is missing."
+  elif ! "$checker" "$snapshot" >&2; then
+    fail "$snapshot is damaged or comes from a newer server. Replace it, or move it away."
+  fi
+}
+
 # Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.
 check_data() {
   dir=$(setting dir "$1") aof=$(setting appendfilename "$1") parts=$(setting appenddirname "$1")
@@ -46,6 +91,7 @@ check_data() {
       [ ! -s "$file" ] || fail "$parts has data but no manifest. Restore the manifest, or move the directory away."
     done
     [ "$had_aof" != yes ] || fail "The append-only file is missing, and $snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+    check_snapshot
     # A snapshot is a valid append-only file.
     aof=${dir:-$PWD}/$aof
     echo "There is no append-only file, so it is created from $snapshot."
@@ -53,6 +99,8 @@ check_data() {
       rm -f "$aof.new"
       fail "Cannot copy $snapshot to $aof. Check the free space and the permissions."
     fi
+  elif [ -n "$found" ]; then
+    protect_snapshot "${dir:-$PWD}/$aof" "$parts/$aof"*
   fi
 }
 

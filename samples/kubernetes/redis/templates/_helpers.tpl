@@ -43,6 +43,23 @@ jedis-failover:
   {{- end }}
 {{- end }}
 
+{{/* Removes the passwords from the given settings at any depth, except for references such as ${NAME}. */}}
+{{- define "redis.removePasswords" -}}
+{{- $settings := . }}
+{{- if kindIs "slice" . }}
+{{- range . }}{{ include "redis.removePasswords" . }}{{ end }}
+{{- else if kindIs "map" . }}
+{{- range $key, $value := . }}
+{{- if regexMatch "(?i)password|require[-_]?pass" $key }}
+{{- if not (regexMatch "^\\$\\{[^}]+\\}$" (toString $value)) }}{{ $_ := unset $settings $key }}{{ end }}
+{{- else if $value }}
+{{- include "redis.removePasswords" $value }}
+{{- if not $value }}{{ $_ := unset $settings $key }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* A replaced pod has a new address, and the JVM would cache the old one for 30 s. */}}
 {{- define "redis.dnsSettings" -}}
 networkaddress.cache.ttl=1

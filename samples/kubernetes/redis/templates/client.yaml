@@ -5,6 +5,8 @@ metadata:
   {{- include "redis.metadata" (list . "-client" "client") | nindent 2 }}
 data:
   application.yml: |
-    {{- include "redis.clientSettings" . | nindent 4 }}
+    {{- $values := deepCopy .Values }}
+    {{- include "redis.removePasswords" $values.failover }}
+    {{- include "redis.clientSettings" (set (omit . "Values") "Values" $values) | nindent 4 }}
   dns.properties: |
     {{- include "redis.dnsSettings" . | nindent 4 }}

@@ -238,6 +238,29 @@ class HelmChartIT {
   }
 
   @Test
+  void theApplicationsConfigMapOmitsThePasswordsAmongTheSettings() throws IOException {
+    Release release =
+        chart.render(
+            EVERYTHING,
+            """
+            failover:
+              monitorPassword: hidden
+              sentinel-password: ${SENTINEL}
+              listener.requirePass: ${PREFIX}hidden
+              listener: {require-pass: hidden}
+              tls: {keyStore: /store, keyStorePassword: 123456}
+            """);
+    String settings = file(release, "shop-redis-client", "application.yml");
+    Map<String, Object> values = at(new Yaml().load(settings), "jedis-failover");
+    assertThat(values)
+        .containsOnlyKeys("nodes", "password", "preset", "sentinel-password", "tls")
+        .containsEntry("sentinel-password", "${SENTINEL}")
+        .containsEntry("tls", Map.of("keyStore", "/store"));
+    assertThat(file(release, "shop-redis-monitor", "monitor.yml"))
+        .contains("monitorPassword: hidden");
+  }
+
+  @Test
   void thePodsPreferDifferentZonesAndNeedNone() throws IOException {
     Release release = chart.render(EVERYTHING);
     for (Map<String, Object> servers : List.of(release.servers(), new KubernetesSample().redis())) {

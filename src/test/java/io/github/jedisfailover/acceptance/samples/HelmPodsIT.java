@@ -117,6 +117,64 @@ class HelmPodsIT {
   }
 
   @Test
+  void aSnapshotThatWasAddedBesideAnEmptyAppendOnlyFileStopsTheStart() throws IOException {
+    group.write("SET order paid");
+    group.redis(THIRD, "--rdb /data/backup.rdb");
+    group.write("DEL order");
+    group.redis(THIRD, "BGREWRITEAOF");
+    await()
+        .until(() -> group.redis(THIRD, "INFO persistence").contains("aof_rewrite_in_progress:0"));
+    group.shell(THIRD, "rm -f dump.rdb; umask 022; cat backup.rdb >dump.rdb");
+    group.replace(List.of(THIRD));
+
+    group.awaitLog(THIRD, "was added beside an empty append-only file");
+  }
+
+  @Test
+  void aSnapshotThatIsNewerThanADisabledAppendOnlyFileStopsTheStart() throws IOException {
+    group.redis(FIRST, "CONFIG SET appendonly no");
+    group.redis(FIRST, "CONFIG REWRITE");
+    group.write("SET order paid");
+    group.redis(FIRST, "SAVE");
+    group.replace(List.of(FIRST));
+
+    group.awaitLog(FIRST, "last ran with appendonly off");
+  }
+
+  @Test
+  void aTruncatedSnapshotCanBeReplaced() {
+    group.write("SET order paid");
+    group.redis(THIRD, "--rdb /data/backup.rdb");
+    group.project.compose("stop " + THIRD);
+    String script =
+        "rm -r appendonly* redis.conf; sed s/order.*// backup.rdb >dump.rdb;"
+            + " timeout 10 sh /etc/redis/start.sh 2>&1; echo appendonly*; mv backup.rdb dump.rdb";
+
+    assertThat(
+            group.project.compose(
+                "run --rm -T --entrypoint sh %s -c '%s'".formatted(THIRD, script)))
+        .contains("is damaged", "appendonly*");
+
+    group.project.compose("start " + THIRD);
+    await().untilAsserted(() -> assertThat(group.redis(THIRD, "GET order")).isEqualTo("paid"));
+  }
+
+  /** The second survey has read the second server when that is promoted. */
+  @Test
+  void aPromotionDuringTheLastSurveyLeavesOneMaster() {
+    group.servers.forEach(server -> group.awaitLog(server, "The group "));
+    group.servers.forEach(server -> group.redis(server, "REPLICAOF 127.0.0.1 1"));
+    String change =
+        "if [ -e /data/surveyed ]; then redis-cli -h %s REPLICAOF NO ONE; else : >/data/surveyed; rm /data/changed; fi"
+            .formatted(SECOND);
+
+    runFirstMasterWith("*" + THIRD + "*", change);
+
+    assertThat(group.redis(SECOND, "ROLE")).startsWith("master");
+    assertThat(group.redis(FIRST, "ROLE")).startsWith("slave");
+  }
+
+  @Test
   void aRestartedServerJoinsTheMasterThatAnOperatorHasChosen() throws IOException {
     group.redis(THIRD, "REPLICAOF NO ONE");
     group.replace(List.of(FIRST));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.docs.DocumentedCommand;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ class HelmProceduresIT {
   private static final String SECOND = "shop-redis-1";
 
   private final RedisServers local = RedisServers.open();
-  private final Path backup = local.scratch("backup").resolve("backup.rdb");
+  private final Path backups = local.scratch("backup");
   private final List<String> deletedVolumes = new ArrayList<>();
   private ChartDeployment group;
 
@@ -69,6 +70,22 @@ class HelmProceduresIT {
   }
 
   @Test
+  void aFailedBackupChangesNoEarlierBackup() throws IOException {
+    Path earlier = Files.writeString(backups.resolve("backup.rdb"), "earlier");
+    String commands = HelmChart.documented("Backup, restore and migration", "").get(0);
+    for (String failing : List.of("--rdb", "redis-check-rdb", "cat")) {
+      String kubectl = "kubectl() { case $* in *%s*) return 1 ;; esac; }\n".formatted(failing);
+      ProcessBuilder shell = new ProcessBuilder("sh", "-c", kubectl + commands);
+
+      int status = shell.directory(backups.toFile()).start().onExit().join().exitValue();
+
+      assertThat(earlier).hasContent("earlier");
+      assertThat(backups).isDirectoryNotContaining("glob:**/backup-*.rdb");
+      assertThat(status).as(failing).isOne();
+    }
+  }
+
+  @Test
   void aServerWithALostVolumeWaitsEmptyForItsRole() throws Exception {
     group.startServers();
     group.write("SET order paid");
@@ -93,7 +110,8 @@ class HelmProceduresIT {
 
   /** HelmChartIT runs Helm's commands. */
   private void run(String block) throws Exception {
-    for (String line : block.lines().filter(l -> !l.startsWith("helm ")).toList()) {
+    for (String line :
+        block.replaceAll("\\\\\n *", "").lines().filter(l -> !l.startsWith("helm ")).toList()) {
       List<String> words = List.of(line.split(" "));
       if (line.startsWith("kubectl delete pvc data-")) {
         deletedVolumes.add(words.get(3).substring("data-".length()));
@@ -119,7 +137,9 @@ class HelmProceduresIT {
     for (String pod : List.of(FIRST, SECOND, "shop-redis-2", "shop-redis-$i")) {
       places.put(pod + " --", group.project.container(pod));
     }
-    places.put(" backup.rdb", " " + backup);
+    places.put(" backup.part", " " + backups.resolve("backup.part"));
+    places.put(" backup-", " " + backups.resolve("backup-"));
+    places.put("BACKUP", backups + "/backup-*.rdb");
     places.put("ADDRESS", group.address(FIRST));
     List<DocumentedCommand> commands = new ArrayList<>(DocumentedCommand.of(HelmPodsIT.class));
     commands.addAll(DocumentedCommand.of(HelmProceduresIT.class));

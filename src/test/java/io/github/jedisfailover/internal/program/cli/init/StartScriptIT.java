@@ -165,6 +165,50 @@ class StartScriptIT {
     start();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {REDIS, "Redis 8.8", "Valkey 9.1"})
+  void aSnapshotBesideAnEmptyAppendOnlyFileIsNotLost(String release) throws IOException {
+    open(release, "appendonly yes");
+    Shell.Job server = start();
+    for (String command : List.of("replicaof no one", "set key old", "save", "del key")) {
+      redis(command);
+    }
+    redis("bgrewriteaof");
+    server.prints("Background AOF rewrite finished successfully").kill();
+    shell.run("cp dump.rdb backup.rdb");
+
+    // The server's own snapshot is newer after an interrupted initial sync.
+    shell.run("touch dump.rdb");
+    start().prints("kept as dump.rdb.ignored").kill();
+    shell.run("rm dump.rdb*; install -m 644 backup.rdb dump.rdb");
+    assertRefused(START, "was added beside an empty append-only file");
+
+    shell.run("touch -t 202001010000 dump.rdb");
+    start().prints("kept as dump.rdb.ignored");
+    assertThat(redis("dbsize")).isEqualTo("0");
+    redis("save");
+    shell.run("cmp backup.rdb dump.rdb.ignored");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {REDIS, "Redis 8.8", "Valkey 9.1"})
+  void aTruncatedSnapshotCanBeReplaced(String release) throws IOException {
+    open(release, "");
+    Shell.Job server = start();
+    for (String command : List.of("replicaof no one", "set key value", "save")) {
+      redis(command);
+    }
+    server.kill();
+    configure("appendonly yes");
+    shell.run("mv dump.rdb backup.rdb; head -c 60 backup.rdb >dump.rdb");
+
+    assertRefused(START, "is damaged");
+
+    shell.run("mv backup.rdb dump.rdb");
+    start();
+    assertThat(redis("get key")).isEqualTo("value");
+  }
+
   private void assertRefused(String command, String message) throws IOException {
     String before = Files.readString(directory.resolve("state.conf"));
     assertThat(shell.start(command).ends(1)).contains(message);
