@@ -30,6 +30,8 @@ public final class SlowReplicas {
   /** A replica that prepares a larger reply is silent because of this client. */
   private static final long LARGE_REPLY_BYTES = 64 << 10;
 
+  private static final long ROUND_TRIP_PRECISION_NANOS = 500_000;
+
   private static final long LOG_PAUSE_NANOS = 60_000_000_000L;
 
   private final Supplier<List<Lane>> replicas;
@@ -55,19 +57,23 @@ public final class SlowReplicas {
 
   /** Records a read that a replica has answered. */
   public void answered(Lane replica, boolean quick, long start, @Nullable Object reply) {
-    long now = clock.nanos();
-    boolean late = now - start > SlowReplicaRule.DELAY_NANOS;
+    NodeEvidence evidence = replica.pool().evidence();
+    long heardAt = evidence.heardAt(); // It is exact enough, and cheaper than the clock.
+    long nanos = heardAt - start;
+    boolean late = nanos > SlowReplicaRule.DELAY_NANOS;
     long bytes = late ? ReplySizes.of(reply) : 0;
     if (bytes > LARGE_REPLY_BYTES) {
-      replica.delays().countLargeReply(bytes, now - start);
+      replica.delays().countLargeReply(bytes, nanos);
     } else if (quick) {
-      NodeEvidence evidence = replica.pool().evidence();
-      evidence.measured(now - start);
-      advance(now);
+      long roundTrip = evidence.roundTripNanos();
+      if (roundTrip == 0 || roundTrip - nanos > ROUND_TRIP_PRECISION_NANOS) {
+        evidence.measured(clock.nanos() - start);
+      }
+      advance(heardAt);
       if (late
           && SlowReplicaRule.isDelayed(
               evidence.silentNanosSince(start), evidence.roundTripNanos(), nearestNanos)) {
-        replica.delays().countDelayed(now, now - start);
+        replica.delays().countDelayed(heardAt, nanos);
       } else {
         replica.delays().count();
       }
