@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -149,6 +150,7 @@ final class VersionedVoters implements AutoCloseable {
             .filter(i -> running.get(i).isPresent())
             .mapToObj(addresses::get)
             .toList();
+    AtomicLong epoch = new AtomicLong();
     await("agreement on " + master)
         .atMost(PATIENCE)
         .ignoreExceptions()
@@ -160,8 +162,9 @@ final class VersionedVoters implements AutoCloseable {
                       new Report(
                           master.port(), first.epoch(), "master", "OK " + all.size(), replicas));
               assertThat(all).extracting(VersionedVoters::report).containsOnly(first);
+              epoch.set(first.epoch());
             });
-    return report(all.get(0)).epoch();
+    return epoch.get();
   }
 
   private String transcript() {
