@@ -140,18 +140,19 @@ is_empty() {
 # Redis ignores a snapshot beside an append-only file, and later overwrites it. The arguments are the append-only file's parts.
 protect_snapshot() {
   [ -s "$snapshot" ] || return 0
-  empty=yes newer=''
+  empty=yes newer='' public=''
   for file; do
     case $file in *.manifest) continue ;; esac
     [ -f "$file" ] || continue
     is_empty "$file" || empty=''
     [ -z "$(find -H "$file" -newer "$snapshot")" ] || newer=yes
+    [ -z "$(find -H "$file" -perm -004)" ] || public=yes
   done
   ! is_empty "$snapshot" || return 0
   # Times prove nothing, because an interrupted initial sync also leaves a newer snapshot. But with this script's umask,
-  # Redis writes no file that all users can read.
+  # Redis writes no file that all users can read. If the append-only file has that mode too, the mode was changed later.
   added=$(find -H "$snapshot" -perm -004) || :
-  if [ -n "$added" ] && [ -n "$empty" ] && [ -z "$newer" ] && [ "$had_aof" = yes ]; then
+  if [ -n "$added" ] && [ -n "$empty" ] && [ -z "$newer$public" ] && [ "$had_aof" = yes ]; then
     fail "$snapshot was added beside an empty append-only file, so Redis would start empty. To load the snapshot, which can replace the other nodes' data, move $found_aof away and rename the snapshot to $aof. Otherwise, move the snapshot away."
   elif [ -n "$added$empty" ]; then
     if { rm -f "$snapshot.ignored" && ln "$snapshot" "$snapshot.ignored"; } || mv "$snapshot" "$snapshot.ignored"; then

@@ -82,7 +82,7 @@ clock() {
 promote() {
   first=${servers# } first=${first%% *}
   clock
-  deadline=$((now + 100))
+  deadline=$((now + allowance))
   for server in ${servers#" $first"} $first; do
     address=${server%%/*} deadline=$((deadline + 30))
     refresh
@@ -91,6 +91,8 @@ promote() {
   clock
   if [ "$now" -gt "$deadline" ]; then
     obstacle='faster replies from the servers'
+    # A server with a low CPU limit may never be faster.
+    [ "$allowance" -ge 1600 ] || allowance=$((allowance * 2))
   else
     send "$address" 'REPLICAOF NO ONE' | grep -q '^OK'
   fi
@@ -113,7 +115,7 @@ attach() {
   done
 }
 
-reported='' previous=''
+reported='' previous='' allowance=100
 while :; do
   survey
   # A survey reads one server after another, so only two equal ones show roles that existed at the same time.

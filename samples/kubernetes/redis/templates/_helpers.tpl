@@ -51,7 +51,7 @@ jedis-failover:
 {{- else if kindIs "map" . }}
 {{- range $key, $value := . }}
 {{- if regexMatch "(?i)password|require[-_]?pass" $key }}
-{{- if not (regexMatch "^\\$\\{[^}]+\\}$" (toString $value)) }}{{ $_ := unset $settings $key }}{{ end }}
+{{- if not (regexMatch "^\\$\\{[^}:]+:?\\}$" (toString $value)) }}{{ $_ := unset $settings $key }}{{ end }}
 {{- else if $value }}
 {{- include "redis.removePasswords" $value }}
 {{- if not $value }}{{ $_ := unset $settings $key }}{{ end }}

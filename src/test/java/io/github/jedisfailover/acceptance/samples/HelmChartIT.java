@@ -246,6 +246,7 @@ class HelmChartIT {
             failover:
               monitorPassword: hidden
               sentinel-password: ${SENTINEL}
+              listener.password: ${LISTENER:hidden}
               listener.requirePass: ${PREFIX}hidden
               listener: {require-pass: hidden}
               tls: {keyStore: /store, keyStorePassword: 123456}

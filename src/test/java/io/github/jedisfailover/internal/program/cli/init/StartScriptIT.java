@@ -183,6 +183,11 @@ class StartScriptIT {
     shell.run("rm dump.rdb*; install -m 644 backup.rdb dump.rdb");
     assertRefused(START, "was added beside an empty append-only file");
 
+    // A change of all modes does not show that the snapshot was added.
+    shell.run("chmod -R o+r appendonly*");
+    start().prints("kept as dump.rdb.ignored").kill();
+    shell.run("chmod -R o-r appendonly*");
+
     shell.run("touch -t 202001010000 dump.rdb");
     start().prints("kept as dump.rdb.ignored");
     assertThat(redis("dbsize")).isEqualTo("0");
