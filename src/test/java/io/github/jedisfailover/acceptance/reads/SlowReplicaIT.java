@@ -118,7 +118,13 @@ class SlowReplicaIT {
     try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.MONOTONIC))) {
       IntStream.range(0, 5).forEach(i -> redis.strlen("key"));
       RedisNode own = stage.one.calls("strlen") > 0 ? stage.one : stage.two;
-      read(4, 5, () -> redis.get("key"));
+      // A thread's hash selects its replica, and the comparison needs reads at both.
+      await()
+          .until(
+              () -> {
+                read(1, 5, () -> redis.get("key"));
+                return stage.one.calls("get") > 0 && stage.two.calls("get") > 0;
+              });
       own.slow(BUSY);
       awaitSlow(redis, own);
 
