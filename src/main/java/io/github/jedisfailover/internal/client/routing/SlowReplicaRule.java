@@ -37,8 +37,12 @@ public final class SlowReplicaRule<N> {
   /** One long command delays many reads, so the difference must be seen in consecutive windows. */
   private static final int WINDOWS = 3;
 
-  /** Equal replicas reach this value of the chi-squared test in about 1 of 100,000 comparisons. */
-  private static final double SIGNIFICANT = 20;
+  /**
+   * The least value of the chi-squared test. It is high because the test is repeated in each
+   * window, and only on windows that show a difference. Simulated equal replicas reach 20 about
+   * once in 60 hours, and did not reach this value in 5,000 hours.
+   */
+  private static final double SIGNIFICANT = 35;
 
   private static final Contrast TO_BEGIN = new Contrast(0.15, 4);
   private static final Contrast TO_CONTINUE = new Contrast(0.05, 2);

@@ -110,7 +110,7 @@ class SlowReplicaRuleTest {
 
   @Test
   void fewReadsNeedMoreWindows() {
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 5; i++) {
       assertThat(observe(new Counts(3, 3), new Counts(3, 0))).isEmpty();
     }
     assertThat(observe(new Counts(3, 3), new Counts(3, 0))).containsExactly(0);
