@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The new master crashes while the former one still waits for its full synchronization. */
@@ -31,7 +30,6 @@ class RejoiningIT {
 
   /** As with the preset's own {@code callTimeout}, the call has less than twice its wait. */
   @Test
-  @Tag("client")
   void theLongerCopyTimeoutOfThePresetKeepsThatWait() {
     assertWriteAwaitsSynchronization(
         Map.of("preset", "recommended", "durability", "replicated", "callTimeout", "19s"));
