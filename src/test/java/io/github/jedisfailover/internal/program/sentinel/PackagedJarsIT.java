@@ -113,7 +113,7 @@ class PackagedJarsIT {
       JarEntry file = jar.getJarEntry("META-INF/THIRD-PARTY.txt");
       notices = new String(jar.getInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
     }
-    String assembly = Files.readString(Path.of("src", program, "assembly.xml"));
+    String assembly = Files.readString(Path.of("src", "assembly", program + ".xml"));
     Matcher library = Pattern.compile("<include>([\\w.]+):([\\w*-]+)</include>").matcher(assembly);
     while (library.find()) {
       String group = library.group(1);
