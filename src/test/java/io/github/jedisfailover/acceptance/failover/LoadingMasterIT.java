@@ -7,6 +7,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -42,12 +43,13 @@ class LoadingMasterIT {
   }
 
   private LocalMonitors monitors(RedisGroup group, Consumer<MonitorConfig.Builder> more) {
-    return LocalMonitors.builder(servers)
-        .downAfter(Duration.ofSeconds(1))
-        .settings((config, voter) -> more.accept(config))
-        .start()
-        .watch(LocalMonitors.NAME, group)
-        .awaitAgreement(group, group.master());
+    return Readiness.await(
+        group,
+        LocalMonitors.builder(servers)
+            .downAfter(Duration.ofSeconds(1))
+            .settings((config, voter) -> more.accept(config))
+            .start()
+            .watch(LocalMonitors.NAME, group));
   }
 
   private static RedisFailoverClient.Builder client(RedisGroup group) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -32,7 +33,7 @@ class RestartGraceIT {
                           .restartGrace(Duration.ofHours(1))
                           .masterRebootDownAfterPeriod(Duration.ZERO))
               .start()) {
-        monitors.watch(LocalMonitors.NAME, group).awaitAgreement(group, group.master());
+        Readiness.await(group, monitors.watch(LocalMonitors.NAME, group));
 
         assertNoPromotionDuringStalledRestart(group);
       }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -101,7 +102,8 @@ class HardenedServersIT {
                 config ->
                     config.renameCommand("slaveof", "follow").renameCommand("CONFIG", "settings"));
         RedisFailoverClient client = client(group, monitors)) {
-      assertThat(client.health().reasons()).isEmpty();
+      Readiness.await(group, monitors);
+      Readiness.await(group, client); // Its health has no complaint about the renamed commands.
       group.master().kill();
       assertThat(client.set("order", "sent")).isEqualTo("OK");
     }
