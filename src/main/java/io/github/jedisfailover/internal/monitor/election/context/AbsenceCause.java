@@ -42,7 +42,7 @@ public enum AbsenceCause {
     this.signs = List.of(signs);
   }
 
-  /** Classifies the text of a failure. Only advice depends on the result. */
+  /** Classifies the text of a failure. */
   public static AbsenceCause of(String failure) {
     for (AbsenceCause cause : values()) {
       for (String sign : cause.signs) {

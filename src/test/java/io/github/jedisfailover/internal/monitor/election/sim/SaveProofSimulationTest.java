@@ -117,13 +117,7 @@ class SaveProofSimulationTest {
             s.addClient();
             s.clock.run(2_000);
           }
-          s.third.file.failsUntil = Long.MAX_VALUE;
-          s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
-          s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
-          s.client.crash(true);
-          s.clock.run(100);
-          s.third.file.failsUntil = 0;
-          assertThat(Register.parse(s.third.file.setting).record().paused()).isTrue();
+          crashAfterFailedRewrite(s);
 
           s.clock.run(10_000);
 
@@ -148,13 +142,7 @@ class SaveProofSimulationTest {
           s.clock.run(10_000);
           pause(s, true);
           s.clock.run(3_000);
-          s.third.file.failsUntil = Long.MAX_VALUE;
-          s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
-          s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
-          s.client.crash(true);
-          s.clock.run(100);
-          s.third.file.failsUntil = 0;
-          assertThat(Register.parse(s.third.file.setting).record().paused()).isTrue();
+          crashAfterFailedRewrite(s);
 
           former.mend();
           s.clock.run(10_000);
@@ -206,5 +194,16 @@ class SaveProofSimulationTest {
         .lines()
         .filter(l -> l.contains("rewrites its file"))
         .count();
+  }
+
+  /** The leader ends the pause and crashes, while the third node's file still has the pause. */
+  private static void crashAfterFailedRewrite(RestartScene s) {
+    s.third.file.failsUntil = Long.MAX_VALUE;
+    s.client.feed(new ElectionInput.Operator(s.clock.now, new Order.Pause(false)));
+    s.scene.await("the rewrite fails", () -> s.world.count(Tally.FAILED_REWRITES) > 0);
+    s.client.crash(true);
+    s.clock.run(100);
+    s.third.file.failsUntil = 0;
+    assertThat(Register.parse(s.third.file.setting).record().paused()).isTrue();
   }
 }
