@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.docs.PageCommands.Block;
 import io.github.jedisfailover.testing.RedisBinary;
+import io.github.jedisfailover.testsupport.BuiltJars;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -109,13 +110,8 @@ class ModulePathIT {
     return Files.writeString(directory.resolve(name), text);
   }
 
-  private static Path jar() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("target"))) {
-      return files
-          .filter(f -> f.getFileName().toString().matches("jedis-failover-[0-9.]+(-SNAPSHOT)?.jar"))
-          .findFirst()
-          .orElseThrow();
-    }
+  private static Path jar() {
+    return BuiltJars.endingWith(".jar");
   }
 
   private static String modulePath() throws IOException {

@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.Gson;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.containers.Engine;
+import io.github.jedisfailover.testsupport.BuiltJars;
 import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,11 +167,10 @@ class HelmProxyIT {
 
   private void startTheMonitor() throws IOException {
     Path context = local.scratch("monitor");
-    try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of("target"), "*-cli.jar")) {
-      for (Path jar : jars) {
-        Files.copy(jar, context.resolve(jar.getFileName()));
-      }
-    }
+    Path jar = BuiltJars.endingWith("-cli.jar");
+    Files.copy(jar, context.resolve(jar.getFileName()));
+    // A clone that was upgraded also has the jar of an earlier version.
+    Files.writeString(context.resolve("jedis-failover-0.1.0-SNAPSHOT-cli.jar"), "outdated");
     String base = System.getenv("JAVA_IMAGE") == null ? "" : " --build-arg JAVA_IMAGE";
     group.project.run(
         "docker build -f samples/kubernetes/monitor.Dockerfile -t %s%s %s"

@@ -8,18 +8,17 @@ import com.google.gson.JsonParser;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.testsupport.BuiltJars;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** What one call of the command line printed, and its exit status. */
 public record Printed(int status, String out, String err) {
@@ -66,13 +65,7 @@ public record Printed(int status, String out, String err) {
   }
 
   public static Path jar() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("target"))) {
-      return files
-          .filter(
-              f -> f.getFileName().toString().matches("jedis-failover-[0-9.]+(-SNAPSHOT)?-cli.jar"))
-          .findFirst()
-          .orElseThrow();
-    }
+    return BuiltJars.endingWith("-cli.jar");
   }
 
   /** In this process, which is quicker. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.BuiltJars;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,18 +26,7 @@ class PackagedJarsIT {
 
   /** With this end of its name, and no longer classifier. */
   private static JarFile jar(String end) throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("target"))) {
-      Path jar =
-          files
-              .filter(
-                  f ->
-                      f.getFileName()
-                          .toString()
-                          .matches("jedis-failover-[0-9.]+(-SNAPSHOT)?" + end))
-              .findFirst()
-              .orElseThrow();
-      return new JarFile(jar.toFile());
-    }
+    return new JarFile(BuiltJars.endingWith(end).toFile());
   }
 
   @Test
