@@ -32,7 +32,7 @@ class PackagedJarsIT {
   @Test
   void theProgramRunsWithoutItsLauncher() throws Exception {
     String file;
-    try (JarFile jar = jar("-sentinel\\.jar")) {
+    try (JarFile jar = jar("-sentinel.jar")) {
       file = jar.getName();
     }
     Process version = new ProcessBuilder("java", "-jar", file, "-v").start();
@@ -46,7 +46,7 @@ class PackagedJarsIT {
 
   @Test
   void theLibraryHasNeitherTheProcessNorALogProvider() throws IOException {
-    try (JarFile jar = jar("\\.jar")) {
+    try (JarFile jar = jar(".jar")) {
       assertThat(names(jar))
           .contains("io/github/jedisfailover/RedisFailoverClient.class")
           .anyMatch(n -> n.startsWith(CLIENT))
@@ -57,7 +57,7 @@ class PackagedJarsIT {
 
   @Test
   void theProgramHasWhatItNeedsAndNoMore() throws IOException {
-    try (JarFile jar = jar("-sentinel\\.jar")) {
+    try (JarFile jar = jar("-sentinel.jar")) {
       assertThat(jar.getManifest().getMainAttributes().getValue("Main-Class"))
           .isEqualTo("io.github.jedisfailover.internal.program.sentinel.Main");
       assertThat(new String(jar.getInputStream(jar.getEntry(PROVIDER)).readAllBytes()).trim())
@@ -72,7 +72,7 @@ class PackagedJarsIT {
 
   @Test
   void theCommandLineHasTheLibraryAndOnlyTheLogOfTheStandaloneMonitor() throws IOException {
-    try (JarFile jar = jar("-cli\\.jar")) {
+    try (JarFile jar = jar("-cli.jar")) {
       assertThat(jar.getManifest().getMainAttributes().getValue("Main-Class"))
           .isEqualTo("io.github.jedisfailover.internal.program.cli.Main");
       assertThat(names(jar))
@@ -86,7 +86,7 @@ class PackagedJarsIT {
 
   @Test
   void eachJarHasItsLicence() throws IOException {
-    for (String end : List.of("\\.jar", "-sources\\.jar", "-sentinel\\.jar", "-cli\\.jar")) {
+    for (String end : List.of(".jar", "-sources.jar", "-sentinel.jar", "-cli.jar")) {
       try (JarFile jar = jar(end)) {
         assertThat(names(jar)).as(end).contains("META-INF/LICENSE");
       }
@@ -98,7 +98,7 @@ class PackagedJarsIT {
   @ValueSource(strings = {"sentinel", "cli"})
   void theLibrariesInAProgramAreNamed(String program) throws IOException {
     String notices;
-    try (JarFile jar = jar("-" + program + "\\.jar")) {
+    try (JarFile jar = jar("-" + program + ".jar")) {
       JarEntry file = jar.getJarEntry("META-INF/THIRD-PARTY.txt");
       notices = new String(jar.getInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
     }
