@@ -69,12 +69,12 @@ class UndeployIT {
               .submit(() -> deploy(application, ownClasses, settings + " nodes=" + nodes))
               .get();
       replaceCachedRecordType();
-      if (Runtime.version().feature() > 17) {
-        clearSoftReferences();
-      }
       await("the collection of the class loader")
           .until(
               () -> {
+                if (Runtime.version().feature() > 17) {
+                  clearSoftReferences();
+                }
                 System.gc();
                 return loader.refersTo(null);
               });
@@ -111,7 +111,10 @@ class UndeployIT {
     }
   }
 
-  /** On Java 25, the class loader stays softly reachable until the JVM needs the memory. */
+  /**
+   * On Java 25, the class loader stays softly reachable until the JVM needs the memory. One such
+   * collection does not always release it.
+   */
   private static void clearSoftReferences() {
     int length = Math.toIntExact(Runtime.getRuntime().maxMemory() / Long.BYTES + 1);
     assertThatThrownBy(() -> Reference.reachabilityFence(new long[length]))
