@@ -151,7 +151,18 @@ public final class QuorumPromotionRule {
       reinstateMaster(g, caughtUp, replicationId);
       return Optional.empty();
     }
-    return othersAnswer(g) ? best : Optional.empty();
+    return othersAnswer(g) && !mayBeReinstatedWithLeases(g) ? best : Optional.empty();
+  }
+
+  /**
+   * A failover does not wait for the leases if the master accepts no writes. That reason ends with
+   * {@link #reinstateMaster}, although this monitor may not see the new role for some time.
+   */
+  private boolean mayBeReinstatedWithLeases(Group g) {
+    return s.elected
+        && g.master().progress().commandedAt() >= g.failover().electedAt()
+        && !g.suspicion.leasesExpired
+        && !g.term().isGone();
   }
 
   /**

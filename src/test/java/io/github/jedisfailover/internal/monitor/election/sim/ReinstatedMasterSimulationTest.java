@@ -1,0 +1,45 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * With {@code copies}, the master is detached and a replica is slow. The leader promotes the master
+ * again, and then hears from that replica before it hears from the master.
+ */
+class ReinstatedMasterSimulationTest {
+  /** A lease then lasts for 2 s, which is longer than the leader needs to notice the role. */
+  private static final int DOWN_AFTER = 12_000;
+
+  @ParameterizedTest(name = "the master is silent for {0} ms")
+  @ValueSource(ints = {100, 500, 5_000})
+  void noReplicaIsPromotedWhileAClientHasALeaseForThatMaster(int silence) {
+    Scene.play(
+        new Setup(3, 1, DOWN_AFTER, 1, 1, true, true, ""),
+        s -> {
+          s.startLeader().crash(true); // A leader reinstates only a master from a stored record.
+          SimClient leader = s.startLeader();
+          SimClient fenced = s.world.addClient(s.world.names(), true);
+          s.awaitHealth();
+          s.clock.run(3_000);
+          SimNode master = s.node(0);
+          master.replication.follow(CoreAction.Detach.NOBODY);
+          s.once("Detach", connection -> s.stop(s.node(2)));
+          s.await("the master is promoted again", master::isMaster);
+          s.cut(leader, master);
+          s.node(2).mend();
+          assertThat(fenced.leaseUntil).isGreaterThan(s.clock.now + 100);
+
+          for (long end = s.clock.now + silence; s.clock.now < end; s.clock.run(1)) {
+            boolean replaced = s.node(1).isMaster() || s.node(2).isMaster();
+            boolean leased = fenced.master == master && fenced.leaseUntil > s.clock.now;
+            assertThat(replaced && leased).as("a lease for a replaced master").isFalse();
+          }
+
+          assertThat(s.world.master() != master).as("replaced").isEqualTo(silence > 2_000);
+        });
+  }
+}
