@@ -155,8 +155,8 @@ public final class QuorumPromotionRule {
   }
 
   /**
-   * A failover does not wait for the leases if the master accepts no writes. That reason ends with
-   * {@link #reinstateMaster}, although this monitor may not see the new role for some time.
+   * A failover does not wait for the leases if the master accepts no writes. After {@link
+   * #reinstateMaster}, however, the master may accept writes before this monitor sees its new role.
    */
   private boolean mayBeReinstatedWithLeases(Group g) {
     return s.elected

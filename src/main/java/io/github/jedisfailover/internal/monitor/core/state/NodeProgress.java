@@ -84,7 +84,7 @@ public final class NodeProgress {
     upstream = null;
   }
 
-  /** When this monitor last sent it {@code REPLICAOF} outside a failover. */
+  /** When this monitor last sent it {@code REPLICAOF} to detach, attach or reinstate it. */
   public long commandedAt() {
     return commandedAt;
   }

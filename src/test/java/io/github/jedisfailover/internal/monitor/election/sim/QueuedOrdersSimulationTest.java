@@ -20,9 +20,11 @@ class QueuedOrdersSimulationTest {
           s.world.writes.operatorChooses();
 
           client.feed(new ElectionInput.Operator(1, new Order.Pause(false)));
-          client.feed(new ElectionInput.Operator(2, new Order.Pause(false)));
+          client.feed(new ElectionInput.Operator(2, new Order.Pause(true)));
           client.feed(
               new ElectionInput.Operator(3, new Order.Settle(Setup.GROUP, s.node(0).address)));
+          s.await("the first is answered", () -> !client.answers.isEmpty());
+          assertThat(client.answers).as("those that need a majority").hasSize(2);
           s.await("all are answered", () -> client.answers.size() == 3);
 
           assertThat(client.answers)

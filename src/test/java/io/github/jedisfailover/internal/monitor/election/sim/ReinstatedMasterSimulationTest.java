@@ -20,7 +20,7 @@ class ReinstatedMasterSimulationTest {
     Scene.play(
         new Setup(3, 1, DOWN_AFTER, 1, 1, true, true, ""),
         s -> {
-          s.startLeader().crash(true); // A leader reinstates only a master from a stored record.
+          s.startLeader().crash(true); // The founder does not reinstate its first master.
           SimClient leader = s.startLeader();
           SimClient fenced = s.world.addClient(s.world.names(), true);
           s.awaitHealth();
