@@ -3,24 +3,44 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * With {@code copies}, the master is detached and a replica is slow. The leader promotes the master
- * again, and then hears from that replica before it hears from the master.
+ * With {@code copies}, the master is detached and a replica is slow. The leader reinstates that
+ * master.
  */
 class ReinstatedMasterSimulationTest {
   /** A lease then lasts for 2 s, which is longer than the leader needs to notice the role. */
   private static final int DOWN_AFTER = 12_000;
 
+  @Test
+  void theFirstLeaderOfAGroupReinstatesItsFirstMaster() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient leader = s.startLeader();
+          s.clock.run(1_000);
+          s.node(0).replication.follow(CoreAction.Detach.NOBODY);
+          s.once("Detach", connection -> s.stop(s.node(2)));
+
+          s.await("the client can write", leader::hasWritableMaster);
+
+          assertThat(leader.master).isSameAs(s.node(0));
+          assertThat(s.term()).isEqualTo(1);
+        });
+  }
+
+  /** The leader hears from the slow replica before it sees the master's new role. */
   @ParameterizedTest(name = "the master is silent for {0} ms")
   @ValueSource(ints = {100, 500, 5_000})
   void noReplicaIsPromotedWhileAClientHasALeaseForThatMaster(int silence) {
     Scene.play(
         new Setup(3, 1, DOWN_AFTER, 1, 1, true, true, ""),
         s -> {
-          s.startLeader().crash(true); // The founder does not reinstate its first master.
+          s.startLeader().crash(true);
           SimClient leader = s.startLeader();
           SimClient fenced = s.world.addClient(s.world.names(), true);
           s.awaitHealth();
