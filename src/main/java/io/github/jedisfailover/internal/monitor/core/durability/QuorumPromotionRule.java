@@ -234,11 +234,10 @@ public final class QuorumPromotionRule {
    */
   private void reinstateMaster(Group g, Set<String> caughtUp, String replicationId) {
     WatchedNode m = g.master();
-    // A group's first master is not listed as caught up. An elected monitor's confirmed record
-    // proves
-    // that its process has not restarted, and that no other master has followed it.
-    boolean current = s.elected && g.term().isConfirmed();
-    boolean proven = caughtUp.contains(m.runId()) || current && g.record().accepts(m.runId());
+    // A group's first master is not listed as caught up. Its recorded run ID shows that it has not
+    // restarted. An elected monitor that has confirmed this master knows of no later one.
+    boolean confirmed = s.elected && g.term().isConfirmed();
+    boolean proven = caughtUp.contains(m.runId()) || confirmed && g.record().accepts(m.runId());
     boolean intact =
         (m.isDetached() || s.elected && followsOwnReplica(g))
             && m.link.up()

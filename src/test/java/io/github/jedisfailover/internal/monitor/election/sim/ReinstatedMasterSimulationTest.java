@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,10 +32,36 @@ class ReinstatedMasterSimulationTest {
 
           assertThat(leader.master).isSameAs(s.node(0));
           assertThat(s.term()).isEqualTo(1);
+          assertThat(s.node(2).isRunning()).isFalse();
         });
   }
 
-  /** The leader hears from the slow replica before it sees the master's new role. */
+  /** The restarted replicas may have lost the record of a later master. */
+  @Test
+  void aLeaderDoesNotReinstateTheUnconfirmedMasterOfARecoveredRecord() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient first = s.startLeader();
+          s.clock.run(1_000);
+          first.crash(true);
+          s.node(0).replication.follow(CoreAction.Detach.NOBODY);
+          s.crash(s.node(1), s.node(2));
+          s.node(1).start(0);
+          s.node(2).start(0);
+          SimClient leader = s.startClient();
+          s.await("it leads", () -> leader.status.leads());
+          s.clock.run(10_000);
+
+          assertThat(s.world.nodes).noneMatch(SimNode::isMaster);
+          s.world.writes.operatorChooses();
+          leader.feed(
+              new ElectionInput.Operator(1, new Order.Settle(Setup.GROUP, s.node(0).address)));
+        });
+  }
+
+  /** The slow replica responds before a later leader sees the master's new role. */
   @ParameterizedTest(name = "the master is silent for {0} ms")
   @ValueSource(ints = {100, 500, 5_000})
   void noReplicaIsPromotedWhileAClientHasALeaseForThatMaster(int silence) {
