@@ -116,8 +116,8 @@ final class ElectionLink {
       }
       List<Object> replies = new ArrayList<>(connection.getMany(1));
       if (replies.get(0) instanceof JedisDataException e
-          && String.valueOf(e.getMessage()).contains("max number of clients")) {
-        throw e; // The server closes the connection, which alone would not show the cause.
+          && DisconnectCause.ofLoss(e) == CoreInput.LinkDown.Sign.REJECTED) {
+        throw e; // The server may close the connection, which alone would not show the cause.
       }
       replies.addAll(connection.getMany(send.commands().size() - 1));
       reportIfBusy(replies.get(0));

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -117,6 +118,25 @@ class ConnectionFailuresIT {
       ElectionInput open = new ElectionInput.Subscribed(node.address(), "");
       ElectionInput closed = new ElectionInput.SubscriptionLost(node.address(), true);
       assertThat(inputs).containsExactly(open, closed, open, closed);
+    }
+  }
+
+  @Test
+  void aCloseForAMissingPasswordIsARejection() {
+    LinkAccess anonymous = LinkAccess.ofApplication(DefaultJedisClientConfig.builder().build());
+    try (RedisServers servers = servers(false);
+        ElectionLinks links =
+            new ElectionLinks(threads, anonymous, List.of(), false, inputs::add)) {
+      links.carryOut(new ElectionAction.Connect(1, servers.start().address()));
+      // Redis closes an unauthenticated connection at a command of more than ten words.
+      List<String> ping = List.of("PING");
+      links.carryOut(
+          new ElectionAction.Send(1, List.of(ping, ElectionChannels.COUNT_SUBSCRIBERS, ping)));
+      await().until(() -> !inputs.isEmpty());
+
+      assertThat(inputs)
+          .containsExactly(
+              new ElectionInput.LinkLost(1, "NOAUTH Authentication required.", Sign.REJECTED));
     }
   }
 
