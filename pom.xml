@@ -23,7 +23,7 @@
   </licenses>
 
   <properties>
-    <revision>0.10.0</revision>
+    <revision>0.11.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -35,21 +35,21 @@
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Optional: an application brings its own, the core runs without any of them. Boot's management
          also gives the versions of Micrometer, OpenTelemetry and Testcontainers. -->
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <picocli.version>4.7.7</picocli.version>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <jmh.version>1.37</jmh.version>
     <!-- Clients of others, in tests only: they must find the master through our monitors. -->
-    <redisson.version>4.8.0</redisson.version>
-    <netty.version>4.2.13.Final</netty.version>
-    <reactor.version>3.8.5</reactor.version>
-    <byte-buddy.version>1.18.3</byte-buddy.version>
+    <redisson.version>4.9.0</redisson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <reactor.version>3.9.1</reactor.version>
+    <byte-buddy.version>1.18.18</byte-buddy.version>
     <lincheck.version>3.7</lincheck.version>
     <!-- Runs beside a client in a test: it must make no span that the client makes too. -->
     <opentelemetry-javaagent.version>2.34.0</opentelemetry-javaagent.version>
@@ -200,7 +200,7 @@
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
-      <version>3.2.4</version>
+      <version>3.3.1</version>
       <optional>true</optional>
     </dependency>
     <!-- Figures and spans. -->
@@ -279,6 +279,19 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Byte Buddy's classes have these annotations, and the compiler warns if they are missing. -->
+      <groupId>com.github.spotbugs</groupId>
+      <artifactId>spotbugs-annotations</artifactId>
+      <version>4.10.5</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.jetbrains.lincheck</groupId>
       <artifactId>lincheck</artifactId>
       <version>${lincheck.version}</version>
@@ -299,7 +312,7 @@
     <dependency>
       <groupId>org.hamcrest</groupId>
       <artifactId>hamcrest</artifactId>
-      <version>2.2</version>
+      <version>3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -391,7 +404,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -404,7 +417,7 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
@@ -416,7 +429,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.0.0</version>
+        <version>3.9.0</version>
         <configuration>
           <java>
             <includes>
@@ -428,6 +441,7 @@
               <!-- They differ from src/main in exactly one line each, however long it is. -->
               <exclude>samples/drop-in/src/failover/**</exclude>
             </excludes>
+            <!-- Later versions do not run on Java 17, and a later Spotless rejects this one on Java 25. -->
             <googleJavaFormat>
               <version>1.28.0</version>
             </googleJavaFormat>
@@ -474,15 +488,17 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <!-- The lint step reports warnings, and fails on them. -->
           <showWarnings>false</showWarnings>
+          <!-- An earlier build leaves the module descriptor among the classes, and the tests need more modules. -->
+          <useModulePath>false</useModulePath>
           <compilerArgs>
             <!-- By default the JVM links each string concatenation at its first use, which delays a failover. -->
             <arg>-XDstringConcat=inline</arg>
@@ -492,7 +508,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <!-- The samples use public packages only; compiling them with the tests keeps them honest. -->
@@ -528,7 +544,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>other-releases-of-jedis</id>
@@ -588,7 +604,7 @@
              project, so it runs before the plugins of the build are fetched. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-help-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.6.0</version>
         <configuration>
           <expression>what.happens</expression>
           <forceStdout>true</forceStdout>
@@ -597,7 +613,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
           <groups>${unit.groups}</groups>
@@ -622,7 +638,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g</argLine>
           <!-- The classes, not the jar: forked monitor processes of the tests use the same class path. -->
@@ -678,7 +694,7 @@
         <!-- Maven 3 would publish this file as it is, without the value of the property "revision". -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <executions>
           <execution>
             <id>published-pom</id>
@@ -698,7 +714,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <excludes>
             <!-- The standalone monitor and the command line have their own jars. -->
@@ -718,7 +734,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>sentinel-jar</id>
@@ -767,6 +783,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
+        <!-- 3.2.0 warns about every Maven property when it exports those of Ant. -->
         <version>3.1.0</version>
         <dependencies>
           <!-- For the null check in src/lint/lint.xml. Later versions of Error Prone do not run on Java 17. -->
@@ -959,7 +976,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -972,7 +989,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-site-plugin</artifactId>
-        <version>3.21.0</version>
+        <version>3.22.0</version>
         <configuration>
           <!-- The pages and the javadoc; no reports about the project itself. -->
           <generateReports>false</generateReports>
@@ -983,7 +1000,7 @@
           <dependency>
             <groupId>org.apache.maven.doxia</groupId>
             <artifactId>doxia-module-markdown</artifactId>
-            <version>2.0.0</version>
+            <version>2.2.0</version>
           </dependency>
         </dependencies>
         <executions>
@@ -1116,7 +1133,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <id>agent</id>
@@ -1150,7 +1167,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <configuration>
               <includeTestScope>false</includeTestScope>
             </configuration>
@@ -1189,7 +1206,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>newer-servers</id>
@@ -1256,10 +1273,9 @@
         <directory>${project.basedir}/target/publish</directory>
         <plugins>
           <plugin>
-            <!-- The default version of Maven 3.8 needs another format of altDeploymentRepository. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
-            <version>3.1.4</version>
+            <version>3.2.0</version>
           </plugin>
         </plugins>
       </build>
@@ -1345,7 +1361,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>guestbook</id>
@@ -1434,7 +1450,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>bench</id>

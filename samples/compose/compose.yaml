@@ -18,7 +18,7 @@ x-redis: &redis
   stop_grace_period: 30s                # A master waits up to 10 s for its replicas, and then saves.
 
 x-app: &app
-  image: ${JAVA_IMAGE:-eclipse-temurin:17-jre}
+  image: ${JAVA_IMAGE:-eclipse-temurin:25-jre}
   user: "1000"
   command: [java, -jar, /srv/shop.jar]
   environment:
@@ -43,7 +43,7 @@ x-app: &app
 # Optional: these processes take part in node election without an application, and answer Sentinel clients.
 x-monitor: &monitor
   profiles: [monitor]
-  image: ${JAVA_IMAGE:-eclipse-temurin:17-jre}
+  image: ${JAVA_IMAGE:-eclipse-temurin:25-jre}
   user: "1000"
   entrypoint: [java, -jar, /srv/jedis-failover.jar]
   command:
@@ -58,7 +58,7 @@ x-monitor: &monitor
   volumes:
     - ./app:/srv/config:ro
     - type: bind
-      source: ${CLI_JAR:-../../target/jedis-failover-0.10.0-cli.jar}
+      source: ${CLI_JAR:-../../target/jedis-failover-0.11.0-SNAPSHOT-cli.jar}
       target: /srv/jedis-failover.jar
       read_only: true
       bind: {create_host_path: false}

@@ -33,7 +33,6 @@ data:
       listener.require-pass: ${MONITOR_PASSWORD}
       state-directory: /var/lib/orders/monitor
       start-timeout: 0ms                # monitors must start even without a master
-      preset: recommended
       down-after: 10s
     management:
       endpoint.health.group.readiness.include: readinessState

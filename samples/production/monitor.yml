@@ -2,7 +2,6 @@
 jedis-failover:
   master-name: "shop"
   nodes: "redis-0:6379,redis-1:6379,redis-2:6379"
-  preset: recommended
   monitor-user: monitor
   monitor-password: "monitor-secret"
   tls: true

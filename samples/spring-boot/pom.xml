@@ -7,19 +7,19 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
   <groupId>io.github.jedisfailover.samples</groupId>
   <artifactId>spring-boot</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0-SNAPSHOT</version>
 
   <name>Jedis Failover: a Spring Boot service</name>
 
   <properties>
     <java.version>17</java.version>
-    <jedis-failover.version>0.10.0</jedis-failover.version>
+    <jedis-failover.version>0.11.0-SNAPSHOT</jedis-failover.version>
   </properties>
 
   <dependencies>

@@ -22,6 +22,7 @@
         <include>io/github/jedisfailover/internal/base/jedis/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/program/sentinel/**</include>
+        <include>io/github/jedisfailover/internal/base/replication/**</include>
         <include>io/github/jedisfailover/internal/base/runtime/**</include>
         <include>io/github/jedisfailover/internal/base/startup/**</include>
         <include>io/github/jedisfailover/internal/base/text/**</include>

@@ -39,8 +39,7 @@ config: {}
 
 # Settings of Jedis Failover besides "nodes" and "password". The monitors use them, and the application finds them in a ConfigMap.
 # Refer to a secret only by an environment variable, as in ${NAME}.
-failover:
-  preset: recommended
+failover: {}
 
 # Each server has one volume. Kubernetes permits no change of these values after the installation.
 storage:

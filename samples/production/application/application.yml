@@ -2,9 +2,8 @@
 jedis-failover:
   master-name: "shop"
   nodes: "redis-0:6379,redis-1:6379,redis-2:6379"
-  preset: recommended
-  # To keep acknowledged writes through any single failure, at the price of slower writes and less availability:
-  # durability: replicated
+  # For a pure cache, whose writes need not wait for a replica and may be lost in a failover:
+  # durability: async
   user: app
   password: "app-secret"
   monitor-user: monitor

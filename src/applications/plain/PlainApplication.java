@@ -1,7 +1,6 @@
 package plain;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -12,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 public class PlainApplication {
   @Bean
   RedisFailoverClient client(@Value("${node}") String node) {
-    return RedisFailoverClient.builder().nodes(node).election(ElectionMode.NODES).build();
+    return RedisFailoverClient.builder().nodes(node).build();
   }
 
   public static void main(String[] arguments) {

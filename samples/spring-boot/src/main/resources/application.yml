@@ -1,8 +1,7 @@
 # The settings of Jedis Failover. With node election, no Sentinel or other process is needed.
 jedis-failover:
   nodes: ${REDIS_NODES:localhost:6379}  # One server for development, and at least three for failover.
-  preset: recommended                   # Automatic failover. A partition of 3 s or a stall of 10 s can lose writes.
-  read-from: replica-preferred
+  read-from: replica-preferred          # Replicas also serve @Cacheable.
   retry.repeats: read, last-write-wins
 
 # All else is Spring Boot's own.

@@ -73,8 +73,8 @@ function showKept({ durable, acknowledged, lost }) {
   $("acknowledged").textContent = acknowledged;
   $("lost").textContent = lost;
   $("promise").textContent = durable
-    ? "Durable writes are on, so each write waits for a replica."
-    : "A failover can lose the most recent writes unless you start the guestbook with --durable.";
+    ? "Each write waits for a replica."
+    : "With --async, a failover can lose the most recent writes.";
 }
 
 function showOrders(nodes) {

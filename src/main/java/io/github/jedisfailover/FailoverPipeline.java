@@ -1,17 +1,17 @@
 package io.github.jedisfailover;
 
+import io.github.jedisfailover.internal.base.jedis.BufferBudget;
 import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
+import io.github.jedisfailover.internal.client.execution.batch.PipelineSetup;
 import io.github.jedisfailover.internal.client.execution.batch.QueuedCommand;
 import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.AbstractPipeline;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
 import redis.clients.jedis.Response;
-import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -47,6 +47,10 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * {@code ReplicaUnavailableException}. Errors that the server answered are no failures; they are
  * thrown by {@link Response#get()} alone, as in Jedis.
  *
+ * <p>A raw {@code SELECT} or {@code AUTH} holds for all later batches, which are then not retried
+ * once they are sent. If the master no longer accepts that command, they throw {@code
+ * NotAppliedException}.
+ *
  * <p>A pipeline is not atomic: commands of others may run between its own. {@code himportSet} is
  * not supported ({@code UnsupportedOperationException}), and a command that waits is cut by the
  * socket timeout with its whole batch: both belong on the client. Not thread-safe.
@@ -64,9 +68,11 @@ public final class FailoverPipeline extends AbstractPipeline {
   private final BatchExecutor batches;
   private final CallsInFlight calls;
   private final int maxBuffered;
+  private final BufferBudget.Account kept;
+  private final PipelineSetup setup;
   private final List<QueuedCommand<?>> sinceSync = new ArrayList<>();
   private int done;
-  private long bytes; // of what is kept
+
   private boolean wrote;
   private boolean sentWrites;
   private boolean buffersWrites;
@@ -83,14 +89,8 @@ public final class FailoverPipeline extends AbstractPipeline {
     this.batches = batches;
     this.calls = calls;
     this.maxBuffered = maxBuffered;
-  }
-
-  private static long size(CommandArguments arguments) {
-    long size = 0;
-    for (Rawable argument : arguments) {
-      size += argument.getRaw().length;
-    }
-    return size;
+    this.kept = batches.budget().open();
+    this.setup = batches.newSetup();
   }
 
   @Override
@@ -106,8 +106,9 @@ public final class FailoverPipeline extends AbstractPipeline {
       calls.add(1);
     }
     sinceSync.add(queued);
-    bytes += size(command.getArguments());
-    if (sinceSync.size() - done >= maxBuffered || bytes >= MOST_BYTES) {
+    setup.queued(queued);
+    kept.add(command.getArguments());
+    if (sinceSync.size() - done >= maxBuffered || kept.bytes() >= MOST_BYTES || !kept.fits()) {
       send();
     }
     return queued;
@@ -175,18 +176,19 @@ public final class FailoverPipeline extends AbstractPipeline {
     buffersWrites = false;
     try {
       if (sentWrites) {
-        batches.runAfterWrites(batch, continues);
+        setup.run(batch, whole -> batches.runAfterWrites(whole, continues));
       } else {
         sentWrites = wrote;
-        batches.run(batch, wrote ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE);
+        CommandIntent intent = wrote ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
+        setup.run(batch, whole -> batches.run(whole, intent));
       }
       done = sinceSync.size();
-      bytes = 0;
     } catch (RuntimeException | Error e) {
       sinceSync.clear(); // their responses tell; nothing is sent twice
       done = 0;
-      bytes = 0;
       throw e;
+    } finally {
+      kept.clear();
     }
   }
 

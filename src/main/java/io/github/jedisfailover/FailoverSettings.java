@@ -2,19 +2,20 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.ClientSettings;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.internal.client.LiveSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import redis.clients.jedis.DefaultJedisClientConfig;
 
 /**
  * What can be changed while the client runs. Each setter checks its value as the builder's does,
@@ -23,8 +24,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
  * the other.
  */
 public final class FailoverSettings {
-  private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
-
   private final LiveSettings live;
 
   FailoverSettings(LiveSettings live) {
@@ -67,7 +66,7 @@ public final class FailoverSettings {
    * @return these settings
    */
   public FailoverSettings consistency(Consistency promise) {
-    live.change("consistency", FailoverConfig::consistency, b -> b.consistency(promise));
+    live.set(ClientSettings.CONSISTENCY, promise);
     return this;
   }
 
@@ -87,7 +86,7 @@ public final class FailoverSettings {
    * @return these settings
    */
   public FailoverSettings durability(Durability promise) {
-    live.change("durability", FailoverConfig::durability, b -> b.durability(promise));
+    live.set(ClientSettings.DURABILITY, promise);
     return this;
   }
 
@@ -108,7 +107,8 @@ public final class FailoverSettings {
    * @throws IllegalArgumentException if out of range
    */
   public FailoverSettings callTimeout(Duration timeout) {
-    return change("callTimeout", FailoverConfig::callTimeout, b -> b.callTimeout(timeout));
+    live.set(ClientSettings.CALL_TIMEOUT, timeout);
+    return this;
   }
 
   /**
@@ -127,7 +127,7 @@ public final class FailoverSettings {
    * @return these settings
    */
   public FailoverSettings retry(RetryPolicy policy) {
-    return change("retry", FailoverConfig::retry, b -> b.retry(policy));
+    return change("retry", ResolvedConfig::retry, b -> b.retry(policy));
   }
 
   /**
@@ -149,7 +149,7 @@ public final class FailoverSettings {
    * @throws IllegalArgumentException if an address is given twice or the number is out of range
    */
   public FailoverSettings nodes(NodeAddress... addresses) {
-    return change("nodes", FailoverConfig::nodes, b -> b.nodes(addresses));
+    return change("nodes", ResolvedConfig::nodes, b -> b.group().nodes(addresses));
   }
 
   /**
@@ -183,11 +183,10 @@ public final class FailoverSettings {
    * @throws IllegalArgumentException if out of range
    */
   public FailoverSettings socketTimeout(Duration timeout) {
-    int millis = millis("socketTimeout", timeout);
     return change(
         "socketTimeout",
         c -> c.clientConfig().getSocketTimeoutMillis() + " ms",
-        b -> b.socketTimeout(Duration.ofMillis(millis)));
+        b -> b.socketTimeout(timeout));
   }
 
   /**
@@ -207,11 +206,10 @@ public final class FailoverSettings {
    * @throws IllegalArgumentException if out of range
    */
   public FailoverSettings connectionTimeout(Duration timeout) {
-    int millis = millis("connectionTimeout", timeout);
     return change(
         "connectionTimeout",
         c -> c.clientConfig().getConnectionTimeoutMillis() + " ms",
-        b -> b.clientConfig(connections().connectionTimeoutMillis(millis).build()));
+        b -> b.connectionTimeout(timeout));
   }
 
   /**
@@ -231,32 +229,8 @@ public final class FailoverSettings {
     return this;
   }
 
-  /** Inside of a change: on top of what is in force. */
-  private DefaultJedisClientConfig.Builder connections() {
-    return DefaultJedisClientConfig.builder().from(live.config().clientConfig());
-  }
-
-  private static int millis(String setting, Duration timeout) {
-    Objects.requireNonNull(timeout, setting);
-    if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
-      throw new IllegalArgumentException(
-          setting + " must be 1 ms.." + MAX_TIMEOUT.toMillis() + " ms, was " + text(timeout));
-    }
-    return (int) timeout.toMillis();
-  }
-
-  private static String text(Duration timeout) {
-    try {
-      return timeout.toMillis() + " ms";
-    } catch (ArithmeticException e) {
-      return timeout.toString(); // more than a long has milliseconds
-    }
-  }
-
   private FailoverSettings change(
-      String setting,
-      Function<FailoverConfig, Object> value,
-      UnaryOperator<FailoverConfig.Builder> change) {
+      String setting, Function<ResolvedConfig, Object> value, Consumer<ClientDraft> change) {
     live.change(setting, value, change);
     return this;
   }

@@ -21,7 +21,6 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * <pre>{@code
  * RedisFailover ha = RedisFailover.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
- *     .preset(Preset.RECOMMENDED)
  *     .build();
  * RedisClient redis = ha.redisClient();
  * }</pre>
@@ -92,10 +91,8 @@ public class RedisFailover implements AutoCloseable {
   }
 
   /**
-   * The client configuration as given, with the protocol settled: the one given, else what the
-   * first node that answered within the start timeout speaks, else RESP2. All connections use the
-   * same, so replies are never parsed with the wrong decoder. With a start timeout of zero no node
-   * is asked: set the protocol to have RESP3.
+   * Returns the client configuration with the protocol that all connections use. If none is
+   * configured, that is RESP2, or RESP3 for token-based authentication on Jedis 8.
    *
    * @return the configuration to pass to Jedis' builder
    */

@@ -19,7 +19,6 @@ import redis.clients.jedis.UnifiedJedis;
  * <pre>{@code
  * try (RedisFailoverClient redis = RedisFailoverClient.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379") // any may be the master
- *     .preset(Preset.RECOMMENDED)
  *     .build()) {
  *   redis.set("order:1", "paid");          // the master
  *   String state = redis.get("order:1");   // a replica that has this write, or the master
@@ -40,9 +39,9 @@ import redis.clients.jedis.UnifiedJedis;
  *   <li>Any other reply of the server, errors included, goes to the caller as it is.
  * </ul>
  *
- * <p><b>What can be lost.</b> Redis replicates asynchronously: a write that was acknowledged just
- * before its master died is gone if it had not reached the replica that was promoted. What {@link
- * #durable()} has confirmed is kept.
+ * <p><b>What can be lost.</b> By default, a write returns once a replica has it, so with three or
+ * more nodes and this library's monitors, no single failure loses it. See {@link
+ * io.github.jedisfailover.config.Durability}.
  *
  * <p><b>Pipelines</b> follow the same rules, command by command and without breaking their order:
  * see {@link FailoverPipeline}. <b>Transactions</b> stay on one master: {@link #transaction} and

@@ -101,6 +101,7 @@ class ArchitectureTest {
   @Test
   void proofsOfTheLagArePure() {
     pure("internal.client.lag", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
+    pure("internal.base.replication", List.of(HA + ".topology"), List.of());
   }
 
   @Test
@@ -116,6 +117,7 @@ class ArchitectureTest {
             HA + ".topology",
             HA + ".internal.monitor.core..",
             HA + ".internal.monitor.wire",
+            HA + ".internal.base.replication",
             HA + ".internal.base.text",
             "java.nio.charset",
             "java.util.zip"),

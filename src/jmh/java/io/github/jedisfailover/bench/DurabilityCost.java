@@ -1,113 +1,180 @@
 package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.testing.RedisServers;
-import java.util.ArrayList;
-import java.util.EnumMap;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.lettuce.core.RedisClient;
+import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 
 /**
- * Measures the throughput of {@code SET} with each {@link Durability}. The clients take turns in
- * one JVM, with the {@link BenchmarkSettings} and {@code copies: 1}. The argument is the number of
- * rounds (default 20).
+ * Measures {@code SET} with the default durability, with {@code async} and with Lettuce on a {@link
+ * DelayedNetwork}. A fourth client has the default durability and no delay to one replica, as if it
+ * shared that replica's zone. Options, in addition to those of {@link DelayedNetwork#run(Options,
+ * Class)}: {@code --rounds N} (default 12), {@code --warm-up N} (default 4) and {@code --turn
+ * MILLIS} (default 400).
  */
 public final class DurabilityCost {
-  private static final List<Integer> THREADS = List.of(1, 8, 64);
-  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-  private static final int WARM_UP_ROUNDS = 4;
+  private static final String LETTUCE = "lettuce";
+  private static final String ASYNC = "async";
+  private static final String DEFAULT = "default";
+  private static final String BESIDE = "beside";
+  private static final int PACED_RATE = 1_400;
   private static final String VALUE = "v".repeat(64);
+  private static final List<String> KEYS =
+      IntStream.range(0, 1_000).mapToObj(i -> "key:" + i).toList();
 
-  private DurabilityCost() {}
+  private final Options options;
+  private final Jedis master;
+  private final int turnMillis;
+  private final Map<String, IntConsumer> writes = new LinkedHashMap<>();
 
-  public static void main(String... args) throws InterruptedException {
-    int rounds = args.length == 0 || args[0].isEmpty() ? 20 : Integer.parseInt(args[0]);
+  /**
+   * @param masterMicros the master's CPU time for each write
+   * @param clientMicros the same for this JVM
+   */
+  private record Turn(
+      double perSecond, double medianMillis, double masterMicros, double clientMicros) {}
+
+  private DurabilityCost(Options options, Jedis master) {
+    this.options = options;
+    this.master = master;
+    turnMillis = options.number("--turn", 400);
+  }
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    Options options = DelayedNetwork.options(args, "--rounds", "--warm-up", "--turn");
+    if (!DelayedNetwork.containsThisJvm()) {
+      DelayedNetwork.run(options, DurabilityCost.class);
+      return;
+    }
     try (RedisServers servers = RedisServers.open()) {
-      measure(servers.group(ReadmeSettings.REPLICAS), rounds);
-    }
-  }
-
-  private static void measure(RedisGroup group, int rounds) throws InterruptedException {
-    Map<Durability, RedisFailoverClient> clients = new EnumMap<>(Durability.class);
-    for (Durability durability : Durability.values()) {
-      clients.put(
-          durability,
-          BenchmarkSettings.client(group.addresses()).copies(1).durability(durability).build());
-    }
-    clients.values().forEach(ReadmeSettings::awaitHealthy);
-    StringBuilder table =
-        new StringBuilder("\n| Threads | `async` | `fenced` | `replicated` |\n|---|--:|--:|--:|");
-    System.out.printf(
-        "%-8s %-11s %10s %8s  %s%n",
-        "threads", "durability", "SET/s", "ms each", "of async [95 %]");
-    for (int threads : THREADS) {
-      Map<Durability, List<Double>> speeds = new EnumMap<>(Durability.class);
-      for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-        for (Map.Entry<Durability, RedisFailoverClient> client : clients.entrySet()) {
-          double speed = turn(client.getValue(), threads);
-          if (round >= 0) {
-            speeds.computeIfAbsent(client.getKey(), d -> new ArrayList<>()).add(speed);
-          }
-        }
+      List<NodeAddress> nodes = DelayedNetwork.startGroup(servers, ReadmeSettings.REPLICAS);
+      DelayedNetwork.describe(servers, nodes.get(0));
+      try (Jedis master = new Jedis(hostAndPort(DelayedNetwork.undelayed(nodes.get(0))))) {
+        new DurabilityCost(options, master).run(nodes);
       }
-      speeds.forEach((durability, all) -> print(threads, durability, all, speeds));
-      table.append("\n| ").append(threads).append(" |");
-      speeds.values().forEach(all -> table.append(cell(threads, Turns.median(all))));
     }
-    System.out.println(table);
-    clients.values().forEach(RedisFailoverClient::close);
   }
 
-  private static String cell(int threads, double speed) {
-    return String.format(
-        Locale.ROOT, " %,d; %.2f ms |", Math.round(speed / 100) * 100, threads * 1e3 / speed);
+  private static HostAndPort hostAndPort(NodeAddress node) {
+    return new HostAndPort(node.host(), node.port());
   }
 
-  /** Returns the calls per second. */
-  private static double turn(RedisFailoverClient client, int threads) throws InterruptedException {
-    LongAdder calls = new LongAdder();
-    long start = System.nanoTime();
-    List<Thread> writers = new ArrayList<>();
-    for (int i = 0; i < threads; i++) {
-      String key = "bench:" + i;
-      Thread writer =
-          new Thread(
-              () -> {
-                while (System.nanoTime() - start < TURN_NANOS) {
-                  client.set(key, VALUE);
-                  calls.increment();
-                }
-              });
-      writers.add(writer);
-      writer.start();
+  private void run(List<NodeAddress> nodes) throws InterruptedException {
+    NodeAddress[] all = nodes.toArray(NodeAddress[]::new);
+    HostAndPort near = hostAndPort(DelayedNetwork.undelayed(nodes.get(1)));
+    DefaultJedisClientConfig beside =
+        DefaultJedisClientConfig.builder()
+            .hostAndPortMapper(node -> node.getPort() == near.getPort() ? near : node)
+            .build();
+    try (RedisClient lettuce = RedisClient.create("redis://" + nodes.get(0));
+        RedisFailoverClient byDefault = ReadmeSettings.client(all).build();
+        RedisFailoverClient async =
+            ReadmeSettings.client(all).durability(Durability.ASYNC).build();
+        RedisFailoverClient nearby = ReadmeSettings.client(all).clientConfig(beside).build()) {
+      List.of(byDefault, async, nearby).forEach(ReadmeSettings::awaitHealthy);
+      add(LETTUCE, lettuce.connect().sync()::set);
+      add(ASYNC, async::set);
+      add(DEFAULT, byDefault::set);
+      add(BESIDE, nearby::set);
+      try (Crowd crowd = new Crowd(32, Thread::new)) {
+        Rounds.warmUp(crowd, writes, options.number("--warm-up", 4), turnMillis);
+      }
+      System.out.printf(
+          "%-11s %-8s %-22s %9s  %-24s %s%n",
+          "load", "client", "figure", "value", "/ lettuce [95 %]", "/ async [95 %]");
+      measure("1 thread", 1, Pacer.SATURATED);
+      measure("paced", 32, PACED_RATE);
+      measure("32 threads", 32, Pacer.SATURATED);
+      measure("200 threads", 200, Pacer.SATURATED);
     }
-    for (Thread writer : writers) {
-      writer.join();
+  }
+
+  private void add(String name, BinaryOperator<String> set) {
+    writes.put(
+        name,
+        caller -> {
+          String key = KEYS.get(ThreadLocalRandom.current().nextInt(KEYS.size()));
+          String reply = set.apply(key, VALUE);
+          if (!"OK".equals(reply)) {
+            throw new IllegalStateException("Unexpected reply for " + key + ": " + reply);
+          }
+        });
+  }
+
+  private void measure(String load, int threads, int rate) throws InterruptedException {
+    Map<String, Function<Turn, Double>> figures = new LinkedHashMap<>();
+    if (threads == 1 || rate != Pacer.SATURATED) {
+      figures.put("median, ms", Turn::medianMillis);
+    } else {
+      figures.put("writes/s", Turn::perSecond);
     }
-    return calls.sum() * 1e9 / (System.nanoTime() - start);
+    figures.put("master's CPU, us", Turn::masterMicros);
+    figures.put("client's CPU, us", Turn::clientMicros);
+    try (Crowd crowd = new Crowd(threads, Thread::new)) {
+      Pacer pacer = new Pacer(crowd, rate);
+      Rounds.Measurement<Turn> turn = name -> turn(pacer, writes.get(name));
+      Rounds.run(writes.keySet(), 2, turn);
+      Rounds<Turn> rounds = Rounds.run(writes.keySet(), options.number("--rounds", 12), turn);
+      figures.forEach(
+          (figure, value) -> writes.keySet().forEach(c -> print(load, c, figure, rounds, value)));
+    }
   }
 
   private static void print(
-      int threads, Durability durability, List<Double> all, Map<Durability, List<Double>> others) {
-    List<Double> plain = others.get(Durability.ASYNC);
-    List<Double> ratios = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      ratios.add(all.get(i) / plain.get(i));
-    }
-    double speed = Turns.median(all);
+      String load,
+      String client,
+      String figure,
+      Rounds<Turn> rounds,
+      Function<Turn, Double> value) {
     System.out.printf(
-        "%-8d %-11s %,10.0f %8.2f  %s%n",
-        threads,
-        durability.name().toLowerCase(Locale.ROOT),
-        speed,
-        threads * 1e3 / speed,
-        Turns.withInterval(ratios));
+        Locale.ROOT,
+        "%-11s %-8s %-22s %9.2f  %-24s %s%n",
+        load,
+        client,
+        figure,
+        rounds.median(client, value),
+        Turns.withInterval(rounds.ratios(client, LETTUCE, value)),
+        Turns.withInterval(rounds.ratios(client, ASYNC, value)));
+  }
+
+  private Turn turn(Pacer pacer, IntConsumer write) throws InterruptedException {
+    double masterBefore = masterMicros();
+    long clientBefore = Crowd.cpuNanos();
+    Pacer.Requests requests =
+        pacer.run(
+            () -> {
+              write.accept(0);
+              return 0;
+            },
+            turnMillis);
+    double count = requests.count();
+    return new Turn(
+        count * 1e3 / requests.millis(),
+        requests.percentileMillis(50),
+        (masterMicros() - masterBefore) / count,
+        (Crowd.cpuNanos() - clientBefore) / 1e3 / count);
+  }
+
+  private double masterMicros() {
+    NodeInfo cpu = NodeInfo.parse(master.info("cpu"));
+    return 1e6
+        * (Double.parseDouble(cpu.field("used_cpu_sys"))
+            + Double.parseDouble(cpu.field("used_cpu_user")));
   }
 }

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
@@ -55,8 +54,7 @@ final class FailoverUnderWrites implements AutoCloseable {
     master = nodes.get(0);
     NodeAddress[] remote = nodes.stream().map(DelayedNetwork::remote).toArray(NodeAddress[]::new);
     for (int i = 0; i < CLIENTS; i++) {
-      clients.add(
-          BenchmarkSettings.client(remote).settings(Map.of("retry-writes", retries)).build());
+      clients.add(ReadmeSettings.client(remote).settings(Map.of("retry-writes", retries)).build());
     }
     clients.forEach(ReadmeSettings::awaitHealthy);
   }

@@ -34,8 +34,8 @@ import redis.clients.jedis.UnifiedJedis;
  *
  * <ul>
  *   <li>{@code --callers 1,8,v1000}: thread counts, where {@code v} selects virtual threads
- *   <li>{@code --clients jedis,lettuce,off,on,auto}: the last three are this client with that value
- *       of {@code sharedConnections}
+ *   <li>{@code --clients jedis,lettuce,off,all}: the last two are this client with that value of
+ *       {@code sharedConnections}
  *   <li>{@code --commands get,set}, {@code --rounds N} (default 8), {@code --turn MILLIS} (default
  *       300)
  *   <li>{@code --busy N}: the number of CPU-bound background threads, by default with 8 and 64
@@ -49,7 +49,7 @@ public final class ManyCallers {
   private static final int KEYS = 10_000;
   private static final int WARM_UP_ROUNDS = 2;
   private static final int WARM_UP_MILLIS = 700;
-  private static final List<String> SHARING = List.of("on", "auto");
+  private static final List<String> SHARING = List.of("all");
   private static final String[] NAMES =
       IntStream.range(0, KEYS).mapToObj(i -> "key:" + i).toArray(String[]::new);
   private static final String[] VALUES =
@@ -144,7 +144,7 @@ public final class ManyCallers {
       throws InterruptedException {
     int size = Integer.parseInt(callers.replace("v", ""));
     Map<String, Subject> subjects = new LinkedHashMap<>();
-    list("--clients", "jedis,lettuce,off,on")
+    list("--clients", "jedis,lettuce,off,all")
         .forEach(name -> subjects.put(name, open(name, Math.min(256, Math.max(8, size)))));
     try (Crowd crowd = new Crowd(size, threads)) {
       for (String command : list("--commands", "get,set")) {

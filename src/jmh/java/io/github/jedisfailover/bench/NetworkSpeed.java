@@ -31,15 +31,14 @@ import redis.clients.jedis.UnifiedJedis;
  *   <li>{@code --callers 200,v200}: thread counts, where {@code v} selects virtual threads, which
  *       need Java 21 or later
  *   <li>{@code --writes 20,80}: percentages of {@code SET}; the other calls are {@code GET}
- *   <li>{@code --clients jedis,jedis-200,lettuce,defaults,preset}: {@code jedis-N} has a pool of N
+ *   <li>{@code --clients jedis,jedis-200,lettuce,ours}: {@code jedis-N} has a pool of N
  *       connections. Any other entry is this client with those URI parameters, such as {@code
- *       sharedConnections=auto}.
+ *       sharedConnections=off}.
  *   <li>{@code --rounds N} (default 8), {@code --warm-up N} (default 6), {@code --turn MILLIS}
  *       (default 400)
  * </ul>
  */
 public final class NetworkSpeed {
-  private static final String DEFAULTS = "election=nodes&unreachableAfter=3s";
   private static final String LETTUCE = "lettuce";
   private static final String POOLED_JEDIS = "jedis-";
   private static final int KEYS = 1_000;
@@ -92,7 +91,7 @@ public final class NetworkSpeed {
     DelayedNetwork.describe(servers, nodes.get(0));
     try {
       options
-          .list("--clients", "jedis,jedis-200,lettuce,defaults,preset")
+          .list("--clients", "jedis,jedis-200,lettuce,ours")
           .forEach(name -> subjects.put(name, open(name, nodes)));
       System.out.printf(
           "%-7s %6s %9s %8s %8s  %-24s %s%n",
@@ -114,12 +113,11 @@ public final class NetworkSpeed {
         RedisCommands<String, String> commands = client.connect().sync();
         yield new Subject(commands::get, commands::set, client::shutdown);
       }
-      case "defaults" -> ours(nodes, DEFAULTS);
-      case "preset" -> ours(nodes, "preset=standard");
+      case "ours" -> ours(nodes, "");
       default ->
           name.startsWith(POOLED_JEDIS)
               ? jedis(master, Integer.parseInt(name.substring(POOLED_JEDIS.length())))
-              : ours(nodes, DEFAULTS + "&" + name);
+              : ours(nodes, "&" + name);
     };
   }
 
@@ -138,7 +136,7 @@ public final class NetworkSpeed {
     String hosts = nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
     return Subject.of(
         RedisFailoverClient.builder()
-            .uri("redis+failover://" + hosts + "/0?startTimeout=60s&" + parameters)
+            .uri("redis+failover://" + hosts + "/0?startTimeout=60s" + parameters)
             .build());
   }
 

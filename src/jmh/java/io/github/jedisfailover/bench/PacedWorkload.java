@@ -13,9 +13,9 @@ import redis.clients.jedis.Pipeline;
 
 /** The requests of {@link SpringLatency}. Each uses a random key, and checks its replies. */
 enum PacedWorkload {
-  /** Has the commands of {@link SpringWorkload#CACHE}. */
+  /** Four of five requests are a {@code GET} of 100 bytes, and the others a {@code SET}. */
   CACHE(PacedWorkload::cache),
-  /** Sends {@code HGETALL}, {@code GET} and {@code HSET}, unlike {@link SpringWorkload#SESSION}. */
+  /** Sends {@code HGETALL}, {@code GET} and {@code HSET}. */
   SESSION(PacedWorkload::session),
   /** Runs a rate limiter's script, and then the commands of {@link #SESSION}. */
   WEB(PacedWorkload::web),
@@ -26,10 +26,11 @@ enum PacedWorkload {
   static final List<String> READ_COMMANDS = List.of("get", "hgetall");
 
   /** With few keys, nearly every read would follow a recent write of its key. */
+  private static final String VALUE = "v".repeat(100);
+
   private static final int KEYS = 50_000;
 
-  private static final Map<String, String> ATTRIBUTES =
-      Map.of("user", SpringWorkload.VALUE, "cart", SpringWorkload.VALUE);
+  private static final Map<String, String> ATTRIBUTES = Map.of("user", VALUE, "cart", VALUE);
   private static final Duration LEASE = Duration.ofSeconds(1);
 
   /** The counter does not expire, so that each request causes the same number of commands. */
@@ -50,7 +51,7 @@ enum PacedWorkload {
   static void prepare(Jedis master) {
     try (Pipeline pipeline = master.pipelined()) {
       for (int key = 0; key < KEYS; key++) {
-        pipeline.set("value:" + key, SpringWorkload.VALUE);
+        pipeline.set("value:" + key, VALUE);
         pipeline.hset("session:" + key, ATTRIBUTES);
       }
     }
@@ -62,10 +63,10 @@ enum PacedWorkload {
   }
 
   private static int cache(StringRedisTemplate template, int key) {
-    if (!SpringWorkload.writes()) {
+    if (!writes()) {
       return get(template, key);
     }
-    template.opsForValue().set("value:" + key, SpringWorkload.VALUE, SpringWorkload.TIME_TO_LIVE);
+    template.opsForValue().set("value:" + key, VALUE, Duration.ofHours(1));
     return 0;
   }
 
@@ -73,7 +74,7 @@ enum PacedWorkload {
     String session = "session:" + key;
     check("HGETALL", ATTRIBUTES.equals(template.opsForHash().entries(session)));
     int reads = 1 + get(template, key);
-    template.opsForHash().put(session, "cart", SpringWorkload.VALUE);
+    template.opsForHash().put(session, "cart", VALUE);
     return reads;
   }
 
@@ -83,7 +84,7 @@ enum PacedWorkload {
   }
 
   private static int locks(StringRedisTemplate template, int key) {
-    if (!SpringWorkload.writes()) {
+    if (!writes()) {
       return get(template, key);
     }
     String lock = "lock:" + ThreadLocalRandom.current().nextLong();
@@ -92,7 +93,7 @@ enum PacedWorkload {
   }
 
   private static int get(StringRedisTemplate template, int key) {
-    check("GET", SpringWorkload.VALUE.equals(template.opsForValue().get("value:" + key)));
+    check("GET", VALUE.equals(template.opsForValue().get("value:" + key)));
     return 1;
   }
 
@@ -105,5 +106,9 @@ enum PacedWorkload {
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  private static boolean writes() {
+    return ThreadLocalRandom.current().nextInt(Workload.ONE_WRITE_IN) == 0;
   }
 }

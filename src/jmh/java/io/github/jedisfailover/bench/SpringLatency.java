@@ -20,8 +20,8 @@ import redis.clients.jedis.Jedis;
  *
  * <ul>
  *   <li>{@code --workloads cache,session,web,locks}
- *   <li>{@code --variants lettuce,preset,retries}: see {@link SpringVariant}. Ratios are relative
- *       to the first.
+ *   <li>{@code --variants lettuce,ours}: see {@link SpringVariant}. Ratios are relative to the
+ *       first.
  *   <li>{@code --rates 1000}: requests per second of all threads, where 0 saturates the client
  *   <li>{@code --busy 0,1}: the numbers of CPU-bound processes beside the JVM
  *   <li>{@code --rounds N} (default 6), {@code --turn MILLIS} (default 700)
@@ -94,7 +94,7 @@ public final class SpringLatency {
     try (Jedis master = new Jedis(direct.host(), direct.port());
         Crowd crowd = new Crowd(THREADS, Thread::new);
         BusyProcesses processes = new BusyProcesses()) {
-      for (String variant : options.list("--variants", "lettuce,preset,retries")) {
+      for (String variant : options.list("--variants", "lettuce,ours")) {
         variants.computeIfAbsent(variant, any -> new SpringVariant(variant, nodes));
       }
       warmUp(crowd);

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.bench;
 
-import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
@@ -14,26 +13,29 @@ import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /**
- * A Spring Boot application with one Redis configuration. Its name is {@code lettuce}, {@code
- * defaults}, {@code pool-200}, {@code preset} or {@code retries}. {@code +observed} adds an
- * observation registry, and {@code +NAME=VALUE} sets the property {@code jedis-failover.NAME}.
+ * A Spring Boot application with one Redis configuration. Its name is {@code lettuce}, or {@code
+ * ours} for the default settings. {@code +observed} adds an observation registry, and {@code
+ * +NAME=VALUE} sets the property {@code jedis-failover.NAME}.
  */
 final class SpringVariant implements AutoCloseable {
-  private static final String OBSERVED = "observed";
-  private static final String DEFAULTS = "election=nodes+unreachable-after=3s";
-  private static final String POOL_200 =
-      "shared-connections=on+pool.max-total=200+pool.max-idle=200";
+  /** A peer has a connection for each of 200 threads if it needs one. */
+  static final int PEER_POOL = 220;
 
+  private static final String OBSERVED = "observed";
   private final String name;
   private final boolean observed;
   private final MeterRegistry meters = new SimpleMeterRegistry();
   private final ConfigurableApplicationContext context;
 
   @EnableAutoConfiguration
+  @EnableCaching
   static class Application {}
 
   /** Starts the application. The first node is the master. */
@@ -46,7 +48,7 @@ final class SpringVariant implements AutoCloseable {
             .web(WebApplicationType.NONE)
             .bannerMode(Banner.Mode.OFF)
             .registerShutdownHook(false)
-            .properties("spring.data.redis.repositories.enabled=false")
+            .properties("spring.data.redis.repositories.enabled=false", "spring.cache.type=redis")
             .properties(properties(parts, nodes));
     if (observed) {
       ObservationRegistry registry = ObservationRegistry.create();
@@ -65,22 +67,16 @@ final class SpringVariant implements AutoCloseable {
     if (parts.equals(List.of("lettuce"))) {
       return new String[] {
         "spring.data.redis.host=" + nodes.get(0).host(),
-        "spring.data.redis.port=" + nodes.get(0).port()
+        "spring.data.redis.port=" + nodes.get(0).port(),
+        "spring.data.redis.lettuce.pool.max-active=" + PEER_POOL,
+        "spring.data.redis.lettuce.pool.max-idle=" + PEER_POOL
       };
     }
-    String settings =
-        switch (parts.get(0)) {
-          case "defaults" -> DEFAULTS;
-          case "pool-200" -> DEFAULTS + "+" + POOL_200;
-          case "preset" -> "preset=standard";
-          case "retries" ->
-              BenchmarkSettings.PROPERTIES.entrySet().stream()
-                  .map(Object::toString)
-                  .collect(Collectors.joining("+"));
-          default -> throw new IllegalArgumentException("Unknown variant " + name);
-        };
+    if (!"ours".equals(parts.get(0))) {
+      throw new IllegalArgumentException("Unknown variant " + name);
+    }
     String hosts = nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
-    return Stream.of(List.of("nodes=" + hosts), split(settings), parts.subList(1, parts.size()))
+    return Stream.of(List.of("nodes=" + hosts), parts.subList(1, parts.size()))
         .flatMap(List::stream)
         .map(setting -> "jedis-failover." + setting)
         .toArray(String[]::new);
@@ -88,6 +84,10 @@ final class SpringVariant implements AutoCloseable {
 
   StringRedisTemplate template() {
     return context.getBean(StringRedisTemplate.class);
+  }
+
+  Cache cache() {
+    return context.getBean(CacheManager.class).getCache("values");
   }
 
   /** Throws if the variant should have observed its requests, but has not. */

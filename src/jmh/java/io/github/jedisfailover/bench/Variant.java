@@ -2,7 +2,6 @@ package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.comparison.BenchmarkSettings;
 import io.github.jedisfailover.comparison.ReadmeSettings;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -22,8 +21,8 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * The clients under measurement; plain Jedis uses only the master, and the others have the {@link
- * BenchmarkSettings}.
+ * The clients under measurement; plain Jedis uses only the master, and the others have the default
+ * settings.
  */
 @State(Scope.Benchmark)
 public class Variant {
@@ -55,7 +54,7 @@ public class Variant {
       }
       master.waitReplicas(ReadmeSettings.REPLICAS, 0);
     }
-    RedisFailoverClient ours = BenchmarkSettings.client(nodes).build();
+    RedisFailoverClient ours = ReadmeSettings.client(nodes).build();
     clients.put(Client.RAW, raw(nodes[0]));
     clients.put(Client.OURS, ours);
     clients.put(Client.PAIR, pair(nodes));
@@ -76,7 +75,7 @@ public class Variant {
   }
 
   private UnifiedJedis pair(NodeAddress... nodes) {
-    pair = RedisFailover.builder().nodes(nodes).settings(BenchmarkSettings.PROPERTIES).build();
+    pair = RedisFailover.builder().nodes(nodes).build();
     return RedisClient.builder()
         .connectionProvider(pair.connectionProvider())
         .commandExecutor(pair.commandExecutor())

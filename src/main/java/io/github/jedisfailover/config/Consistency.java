@@ -9,6 +9,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum Consistency {
   /**
+   * A read sees every {@link Durability#REPLICATED} write that returned before the read began, in
+   * any JVM, and a thread's reads do not go back in time. It includes {@link #FOLLOWING}. Each read
+   * at a replica also queries the offsets of the other replicas. It cannot be combined with {@link
+   * Durability#ASYNC}.
+   */
+  STRONG,
+  /**
    * Read-your-writes consistency within one JVM. A read sees at least the master's state at the
    * latest of three moments: this thread's last command on the master, this JVM's last write to the
    * key, and the last lock, job or message received from Redis. If another program notifies yours

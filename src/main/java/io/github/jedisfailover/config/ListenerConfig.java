@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.text.Checks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -227,7 +228,7 @@ public final class ListenerConfig {
      * @return this builder
      */
     public Builder aclFile(Path file) {
-      this.aclFile = Checks.path("aclFile", file);
+      this.aclFile = PathSetting.expanded("aclFile", file);
       return this;
     }
 

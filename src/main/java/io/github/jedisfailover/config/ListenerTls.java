@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.text.Checks;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 

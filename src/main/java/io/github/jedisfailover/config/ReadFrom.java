@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.text.Checks;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -14,11 +15,10 @@ import java.util.stream.Collectors;
  * Which nodes may serve a command that only reads, in which order, and how far behind they may be.
  *
  * <p>Replication is asynchronous, so a read from a replica may miss recent writes of other
- * programs. With the default {@link Consistency#FOLLOWING} it sees the caller's own writes; with
- * {@link Consistency#EVENTUAL}, or with the policy {@link #REPLICA}, it may miss those too. A
- * replica takes part only while its link to the master is up (or the master is down) and it is not
- * in its initial synchronisation. Several fit replicas take turns. Writes, and every command that
- * is not known to be a harmless read, go to the master whatever is chosen here.
+ * programs. The {@link Consistency} decides which writes it sees. With the policy {@link #REPLICA},
+ * it may miss any. A replica takes part only while its link to the master is up (or the master is
+ * down) and it is not in its initial synchronisation. Several fit replicas take turns. Writes, and
+ * every command that is not known to be a harmless read, go to the master whatever is chosen here.
  *
  * <p>Under every policy, a replica that the monitors report as stalled, diverged, hidden or with a
  * wrong clock is the last choice. The key selects the node for reads whose order depends on the
@@ -235,6 +235,15 @@ public final class ReadFrom {
    */
   public boolean prefers(NodeAddress node) {
     return near.contains(node);
+  }
+
+  /**
+   * Returns whether the policy prefers nearby nodes, by their latency, zone, subnet or a test.
+   *
+   * @return {@code true} if it does
+   */
+  public boolean prefersNearNodes() {
+    return order == Order.LOWEST_LATENCY || near != Near.ALL;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.text.Checks;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -7,8 +8,8 @@ import java.util.Set;
 
 /**
  * How a command is repeated that was certainly not applied, or that only reads. Whatever is set
- * here, all attempts of one call end at {@link FailoverConfig#callTimeout()}. Of a client, or by
- * {@code client.retrying(policy)} of some calls alone.
+ * here, all attempts of one call end at {@code callTimeout}. Of a client, or by {@code
+ * client.retrying(policy)} of some calls alone.
  *
  * @param maxAttempts attempts of one call including the first, 1 to 10,000; default 1,000, so that
  *     normally the call's deadline decides

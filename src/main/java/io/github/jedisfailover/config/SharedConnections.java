@@ -10,16 +10,13 @@ import org.jspecify.annotations.NullMarked;
 public enum SharedConnections {
   /** Each call borrows a connection from the pool. */
   OFF,
-  /** Commands that take constant time, such as {@code GET} and {@code SET}, are multiplexed. */
+  /** Another name for {@link #ALL}. */
   ON,
-  /**
-   * Multiplexing starts when callers have to wait for the pool. It stops when calls have not
-   * overlapped for a second.
-   */
+  /** Another name for {@link #ALL}. */
   AUTO,
   /**
-   * Works like {@link #ON}, and also multiplexes {@code EVAL}, {@code EVALSHA}, {@code FCALL}, and
-   * reads of one hash, set or range.
+   * Multiplexes commands that take constant time, such as {@code GET} and {@code SET}. It also
+   * multiplexes {@code EVAL}, {@code EVALSHA}, {@code FCALL}, and reads of one hash, set or range.
    */
   ALL
 }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The master applied the command, but too few replicas acknowledged it in time. The write is lost
- * if the master fails before it has been replicated. Only calls with {@link
- * io.github.jedisfailover.config.Durability#REPLICATED} throw this exception, and the client does
- * not retry them.
+ * if the master fails before it has been replicated. A write with the default {@link
+ * io.github.jedisfailover.config.Durability#REPLICATED} throws this exception after {@code
+ * callTimeout}, or after {@code copyTimeout} if that is set. The client does not retry it.
  */
 @NullMarked
 public class NotReplicatedException extends OutcomeUnknownException {
@@ -33,7 +33,7 @@ public class NotReplicatedException extends OutcomeUnknownException {
   /**
    * Returns the number of replicas that acknowledged the write before the timeout.
    *
-   * @return a number below the monitors' {@code copies} setting
+   * @return fewer than the write needed
    */
   public int copies() {
     return copies;

@@ -182,10 +182,10 @@ public final class ReplicatedRedis implements AutoCloseable {
   }
 
   /**
-   * A client that follows the monitors, with Jedis' defaults otherwise; made when first asked for
-   * and closed with this. With node election it is open from the start and takes part. Close it to
-   * leave failovers to other clients; {@link #heal()}, {@link #awaitAllWell()} and a switchover
-   * open it again.
+   * Returns a client with the library's default settings, which gets the topology from the
+   * monitors. It is opened on first use, and closed with the servers. With node election it is open
+   * from the start and takes part. Close it to leave failovers to other clients; {@link #heal()},
+   * {@link #awaitAllWell()} and a switchover open it again.
    *
    * @return the same each time, unless somebody closed it: then a new one
    */
@@ -350,7 +350,10 @@ public final class ReplicatedRedis implements AutoCloseable {
     return new Wellness(this, monitors);
   }
 
-  /** Deletes all data, at the master and, when this returns, at all living replicas. */
+  /**
+   * Deletes all data, at the master and, when this returns, at all living replicas. The next write
+   * of a client creates its marker key again.
+   */
   public void flushAll() {
     master().command("FLUSHALL");
     awaitReplicasInSync();

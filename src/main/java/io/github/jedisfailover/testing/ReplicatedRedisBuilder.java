@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,7 @@ public final class ReplicatedRedisBuilder {
   private int monitors = 3;
   private int quorum;
   private int copies;
+  private boolean hasCopies;
   private Duration downAfter = Duration.ofSeconds(1);
   private int firstNodePort;
   private int firstMonitorPort;
@@ -83,8 +85,8 @@ public final class ReplicatedRedisBuilder {
   }
 
   /**
-   * How many replicas must have a write that is to be {@code replicated}; default 0: the monitors
-   * count none, and such writes are refused.
+   * How many replicas must have a {@code replicated} write. By default the monitors choose that, as
+   * they do in production. With 0, they promote a replica without counting copies.
    *
    * @param number 0 to the number of replicas
    * @return this builder
@@ -92,6 +94,7 @@ public final class ReplicatedRedisBuilder {
    */
   public ReplicatedRedisBuilder copies(int number) {
     this.copies = inRange("copies", number, 0, 20);
+    hasCopies = true;
     return this;
   }
 
@@ -274,15 +277,17 @@ public final class ReplicatedRedisBuilder {
   private ReplicatedRedis startElection(
       RedisServers servers, RedisGroup group, Optional<Partition> partition) {
     Map<String, String> settings =
-        Map.of(
-            "election",
-            "nodes",
-            "downAfter",
-            downAfter.toMillis() + "ms",
-            "failoverTimeout",
-            "10s",
-            "copies",
-            Integer.toString(copies));
+        new HashMap<>(
+            Map.of(
+                "election",
+                "nodes",
+                "downAfter",
+                downAfter.toMillis() + "ms",
+                "failoverTimeout",
+                "10s"));
+    if (hasCopies) {
+      settings.put("copies", Integer.toString(copies));
+    }
     List<FailoverListener> fixed = List.copyOf(listeners);
     KitClient client =
         client(servers, group, builder -> fixed.forEach(builder.settings(settings)::listener));
@@ -324,8 +329,10 @@ public final class ReplicatedRedisBuilder {
     if (quorum > 0) {
       builder.quorum(quorum);
     }
-    int counted = copies; // voters that start again ask for it later
-    builder.settings((config, voter) -> voter.ifPresent(v -> config.copies(counted)));
+    if (hasCopies) {
+      int counted = copies; // voters that start again ask for it later
+      builder.settings((config, voter) -> voter.ifPresent(v -> config.copies(counted)));
+    }
     listeners.forEach(builder::listener);
     return builder.start();
   }

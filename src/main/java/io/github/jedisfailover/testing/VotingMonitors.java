@@ -84,15 +84,38 @@ record VotingMonitors(LocalMonitors monitors, String masterName, RedisGroup grou
     voters().stream().filter(v -> !v.isRunning()).forEach(LocalVoter::start);
   }
 
-  /** A dead master returns only after its replacement, because it has lost its data. */
+  /**
+   * A dead master has lost its data, so it does not return as a master. With {@code copies}, its
+   * replacement may need the dead nodes, which therefore start without a master and wait for their
+   * role.
+   */
   @Override
   public void restart(List<RedisNode> dead) {
     startStopped();
     await(
         "a running master to replicate from",
-        () -> agreedMaster().filter(RedisNode::isAlive).isPresent());
-    RedisNode master = agreedMaster().orElseThrow();
-    dead.forEach(n -> n.startAsReplicaOf(master));
+        () -> runningMaster().isPresent() || voters().stream().anyMatch(this::awaitsNodes));
+    runningMaster()
+        .ifPresentOrElse(
+            master -> dead.forEach(n -> n.startAsReplicaOf(master)),
+            () -> dead.forEach(n -> n.start("--replicaof", "127.0.0.1", "1")));
+  }
+
+  private Optional<RedisNode> runningMaster() {
+    return agreedMaster().filter(RedisNode::isAlive);
+  }
+
+  /** Whether a failover needs replicas that are dead, or that have restarted. */
+  private boolean awaitsNodes(LocalVoter voter) {
+    List<?> reply = (List<?>) voter.ask("COPIES", masterName);
+    return !reply.get(0).equals(0L) && !knowsAllReplicas((List<?>) reply.get(4));
+  }
+
+  private boolean knowsAllReplicas(List<?> caughtUp) {
+    return group.nodes().stream()
+            .filter(n -> n.isAlive() && caughtUp.contains(n.info("server").get("run_id")))
+            .count()
+        >= group.nodes().size() - 1;
   }
 
   @Override

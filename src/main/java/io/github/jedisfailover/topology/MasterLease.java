@@ -43,14 +43,4 @@ public interface MasterLease {
    *     source cannot provide a lease
    */
   long leftNanos();
-
-  /**
-   * Returns whether {@code replicated} writes also need the lease. If every monitor detaches enough
-   * replicas before it promotes one, an acknowledgement from all replicas can replace the lease.
-   *
-   * @return {@code false} only if every monitor is known to do so
-   */
-  default boolean isNeededForReplicatedWrites() {
-    return true;
-  }
 }

@@ -101,7 +101,9 @@ final class Fleet implements AutoCloseable {
     List<String> settings = new ArrayList<>();
     settings.add("nodes=" + join(List.of(group.addresses())));
     settings.addAll(List.of(detection, "callTimeout=30s", "startTimeout=90s"));
-    settings.add(voters.isEmpty() ? "election=nodes" : "monitors=" + join(voters));
+    if (!voters.isEmpty()) {
+      settings.add("monitors=" + join(voters));
+    }
     if (index < voters.size()) {
       settings.add("listen=" + voters.get(index));
       settings.add("stateDirectory=" + directory.resolve("state"));

@@ -42,7 +42,7 @@ final class LimitedApplication {
     try (UnifiedJedis client =
         ClientOption.parse(arguments[0]).withSentinels()
             ? Subject.jedis(addresses)
-            : BenchmarkSettings.client(addresses.toArray(NodeAddress[]::new)).build()) {
+            : ReadmeSettings.client(addresses.toArray(NodeAddress[]::new)).build()) {
       ServingJvm.serve(new LimitedApplication(client)::answer);
     }
   }

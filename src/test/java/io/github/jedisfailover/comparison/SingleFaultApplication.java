@@ -41,7 +41,7 @@ final class SingleFaultApplication implements FailoverListener {
   private SingleFaultApplication(String name, String durability, NodeAddress... nodes) {
     this.name = name;
     RedisFailoverClient.Builder builder = ReadmeSettings.client(nodes).password(PASSWORD);
-    if (!"async".equals(durability)) {
+    if (!"replicated".equals(durability)) {
       builder.settings(Map.of("durability", durability));
     }
     client = builder.listener(this).build();

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code --faults crash,lag,host,partition3,partition20,freeze,replica,switchover}, default
  *       all
+ *   <li>{@code --durabilities async,replicated}, default both. The latter leaves the setting out.
  *   <li>{@code --runs N}, default 1. A row shows the sums and the longest call of its runs.
  * </ul>
  */
@@ -37,12 +38,14 @@ public final class SingleFaults {
       throw new IllegalArgumentException("--runs must be at least 1, was " + runs);
     }
     List<SingleFault> faults = faults(SideBySide.option(args, "--faults", ""));
+    String[] durabilities =
+        SideBySide.option(args, "--durabilities", "async,replicated").split(",", -1);
     Files.createDirectories(LOGS);
     System.out.println("| Fault | Durability | Lost | Reported | Exceptions | Longest call |");
     System.out.println("|---|---|--:|--:|--:|--:|");
     List<String> violations = new ArrayList<>();
     for (SingleFault fault : faults) {
-      for (String durability : List.of("async", "replicated")) {
+      for (String durability : durabilities) {
         Result total = run(fault, durability, 1);
         for (int run = 2; run <= runs; run++) {
           total = total.plus(run(fault, durability, run));

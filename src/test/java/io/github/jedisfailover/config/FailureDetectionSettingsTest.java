@@ -15,10 +15,10 @@ class FailureDetectionSettingsTest {
   private static final Duration SHORTEST = Duration.ofSeconds(3);
 
   @Test
-  void unreachableAfterIsUnsetByDefault() {
-    MonitorConfig.Builder builder = MonitorConfig.builder().election(ElectionMode.NODES);
+  void unreachableAfterAcceptsItsShortestValueAndCanBeTurnedOff() {
+    MonitorConfig.Builder builder = MonitorConfig.builder();
 
-    assertThat(builder.build().unreachableAfter()).isEmpty();
+    assertThat(builder.withoutUnreachableAfter().build().unreachableAfter()).isEmpty();
     assertThat(builder.unreachableAfter(SHORTEST).build().unreachableAfter()).contains(SHORTEST);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -18,16 +19,13 @@ class SentinelPortSettingsTest {
 
   @Test
   void thePortIsOffByDefault() {
-    assertThat(MonitorConfig.builder().election(ElectionMode.NODES).build().sentinelPort())
-        .isEmpty();
+    assertThat(MonitorConfig.builder().build().sentinelPort()).isEmpty();
   }
 
   @Test
   void aUriSetsThePortAndItsPeers() {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
-    named.add(
-        SettingUri.parse(
-            URI + "election=nodes&sentinelPort.listen=0.0.0.0&sentinelPort.peers=a,[::1]:7"));
+    NamedSettings named = new NamedSettings(new ClientDraft());
+    named.add(SettingUri.parse(URI + "sentinelPort.listen=0.0.0.0&sentinelPort.peers=a,[::1]:7"));
     MonitorConfig config = named.monitor().orElseThrow();
 
     assertThat(config.sentinelPort()).contains(new NodeAddress("0.0.0.0", 26_379));
@@ -40,13 +38,13 @@ class SentinelPortSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          sentinelPort.listen=localhost                      | sentinelPort.listen must not be set unless election is nodes
+          sentinelPort.listen=localhost&staticNodes=true     | sentinelPort.listen must not be set unless election is nodes
           sentinelPort.listen=localhost&monitors=127.0.0.1:2 | sentinelPort.listen must not be set unless election is nodes
-          election=nodes&sentinelPort.peers=a                | sentinelPort.listen must be set when sentinelPort.peers is set
-          election=nodes&sentinelPort.listen=26379           | sentinelPort.listen must be one address as host[:port]
-          election=nodes&sentinelPort.listen=a:1,b:1         | sentinelPort.listen must be one address as host[:port]
-          election=nodes&sentinelPort.peers=a,a:26379        | sentinelPort.peers must be different addresses
-          election=nodes&listener.maxClients=5               | listener must not be set when election is nodes, unless sentinelPort.listen
+          sentinelPort.peers=a                               | sentinelPort.listen must be set when sentinelPort.peers is set
+          sentinelPort.listen=26379                          | sentinelPort.listen must be one address as host[:port]
+          sentinelPort.listen=a:1,b:1                        | sentinelPort.listen must be one address as host[:port]
+          sentinelPort.peers=a,a:26379                       | sentinelPort.peers must be different addresses
+          listener.maxClients=5                              | listener must not be set when election is nodes, unless sentinelPort.listen
           """)
   void aWrongSettingIsNamed(String query, String message) {
     assertThatIllegalArgumentException()

@@ -3,15 +3,14 @@ package io.github.jedisfailover.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.docs.PageCommands.Block;
 import io.github.jedisfailover.integration.spring.BoundSettings;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingMap;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +88,7 @@ class BlocksTest {
 
   /** Validates each setting and their combination without starting a client. */
   private static Map<String, ?> accepted(Map<String, ?> settings) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+    NamedSettings named = new NamedSettings(new ClientDraft());
     named.add(SettingMap.flat(settings));
     named.build();
     named.monitor();
@@ -101,7 +100,7 @@ class BlocksTest {
         DocumentBuilderFactory.newDefaultInstance()
             .newDocumentBuilder()
             .parse(new InputSource(new StringReader("<block>" + text + "</block>")));
-    String pom = Files.readString(Path.of("pom.xml")).replace("<revision>", "<version>");
+    String pom = PageCommands.read(Path.of("pom.xml")).replace("<revision>", "<version>");
     NodeList elements = parsed.getElementsByTagName("*");
     for (int i = 0; i < elements.getLength(); i++) {
       Element element = (Element) elements.item(i);

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * @param prints what its output must contain
  */
 public record DocumentedCommand(String text, String test, String end, Pattern prints) {
-  private static final Path ROWS = Path.of("src/test/resources/docs/commands.txt");
+  private static final Path ROWS =
+      PageCommands.ROOT.resolve("src/test/resources/docs/commands.txt");
   private static final Pattern ROW = Pattern.compile("(.+) => (\\w+) (\\d+|runs) (.+)");
   private static final String RUNS = "runs";
   private static final Duration PATIENCE = Duration.ofSeconds(90);

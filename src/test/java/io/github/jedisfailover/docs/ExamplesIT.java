@@ -47,8 +47,7 @@ class ExamplesIT {
 
   /** Matches examples that find the master through a local monitor, node election or Sentinels. */
   private static final Pattern STARTS =
-      Pattern.compile(
-          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|(election|preset)[:(]");
+      Pattern.compile("nodes[:(]|listen=auto|sentinels\\(|JedisSentinelPool\\(");
 
   private static final String PASSWORD = "secret";
   private static final String PASSWORD_OPTIONS = "--requirepass secret --masterauth secret";
@@ -132,13 +131,8 @@ class ExamplesIT {
     for (TinyHost host : hosts) {
       applications.add(application(block, main, host));
     }
-    boolean seesNoVoters =
-        block
-                .text()
-                .matches(
-                    "(?s).*(JedisSentinelPool|election: nodes|preset: recommended|RECOMMENDED).*")
-            && !block.text().matches("(?s).*(monitors|sentinels|voters)(: |\\().*");
-    int voters = seesNoVoters ? 0 : 3;
+    int voters = block.text().matches("(?s).*(monitors|sentinels|voters)(: |=|\\().*") ? 3 : 0;
+
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 
     master.kill();
@@ -185,7 +179,7 @@ class ExamplesIT {
   private TinyProgram serversOfThePage(Block block, int count) throws IOException {
     String options = "";
     if (block.text().contains(".password(")) {
-      assertThat(block.page()).content().contains(PASSWORD_OPTIONS);
+      assertThat(PageCommands.read(block.page())).contains(PASSWORD_OPTIONS);
       options = " " + PASSWORD_OPTIONS;
     }
     for (DocumentedCommand command : DocumentedCommand.of(ExamplesIT.class).subList(0, count)) {

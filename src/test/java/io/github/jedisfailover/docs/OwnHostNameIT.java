@@ -83,7 +83,7 @@ class OwnHostNameIT {
       try (Jedis other = new Jedis(OTHER.host(), OTHER.port(), (int) Waits.DEFAULT.toMillis());
           RedisFailoverClient client =
               RedisFailoverClient.builder()
-                  .uri("redis+failover://redis1:6379,redis2:6379,redis3:6379?election=nodes")
+                  .uri("redis+failover://redis1:6379,redis2:6379,redis3:6379")
                   .startTimeout(Waits.DEFAULT)
                   .callTimeout(Waits.DEFAULT)
                   .build()) {

@@ -18,6 +18,12 @@ import java.util.stream.Stream;
  * {@code text}. Needs nothing but a JDK: {@code .ci/documented-commands} runs this file as it is.
  */
 public final class PageCommands {
+  /**
+   * The directory with the README, the manual and the samples. {@code .ci/released-manual} sets it
+   * to a release's tree. The paths of pages are relative to it.
+   */
+  public static final Path ROOT = Path.of(System.getProperty("manual.root", ""));
+
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   static final Pattern PROGRAM =
       Pattern.compile(
@@ -41,8 +47,12 @@ public final class PageCommands {
   static List<Path> texts() {
     List<Path> texts = new ArrayList<>(List.of(Path.of("README.md"), Path.of("CHANGELOG.md")));
     for (String folder : List.of("src/site/markdown", "samples")) {
-      try (Stream<Path> files = Files.walk(Path.of(folder))) {
-        files.filter(f -> f.toString().endsWith(".md")).sorted().forEach(texts::add);
+      try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
+        files
+            .filter(f -> f.toString().endsWith(".md"))
+            .map(ROOT::relativize)
+            .sorted()
+            .forEach(texts::add);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -115,7 +125,7 @@ public final class PageCommands {
 
   static String read(Path file) {
     try {
-      return Files.readString(file);
+      return Files.readString(ROOT.resolve(file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -48,7 +48,7 @@ class RunbookIT {
   private static final Map<String, String> ENVIRONMENT =
       Map.of("JEDIS_FAILOVER_TRUST_STORE_PASSWORD", TlsAccess.STORE_PASSWORD);
 
-  /** Server options for which the {@code doctor} command reports no findings. */
+  /** Server options for which the {@code doctor} command reports only notes. */
   private static final String[] HEALTHY_OPTIONS = {
     "--appendonly", "yes",
     "--maxmemory", "512mb",
@@ -259,11 +259,15 @@ class RunbookIT {
     Thread consumer = new Thread(() -> client.blpop(0, "queue"), "consumer");
     consumer.setUncaughtExceptionHandler((thread, closed) -> {}); // BLPOP throws at teardown.
     consumer.start();
+    // An earlier write could take the only connection, and make BLPOP fail instead.
+    await("a blocked consumer")
+        .until(() -> "1".equals(group.master().info("clients").get("blocked_clients")));
     String page = Runbook.plain(incident.text(), places);
+    String large = "x".repeat(10_000); // A small value would be multiplexed.
     await("a full pool")
         .untilAsserted(
             () ->
-                assertThatThrownBy(() -> client.set("order", "paid"))
+                assertThatThrownBy(() -> client.set("order", large))
                     .isInstanceOf(PoolExhaustedException.class)
                     .extracting(e -> Runbook.plain(e.getMessage(), places))
                     .satisfies(said -> assertThat(page).contains(said.toString())));

@@ -10,7 +10,6 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -67,8 +66,7 @@ class SecurityPageIT {
         LocalMonitors.builder(servers)
             .downAfter(Duration.ofSeconds(5))
             .settings(
-                (config, voter) ->
-                    config.copies(1).listener(port).credentials("monitor", "monitor-secret"))
+                (config, voter) -> config.listener(port).credentials("monitor", "monitor-secret"))
             .start();
     FailoverConfig asApplication =
         FailoverConfig.builder().nodes(group.addresses()).clientConfig(user("app")).build();
@@ -113,7 +111,6 @@ class SecurityPageIT {
         MonitorConfig.builder()
             .election(ElectionMode.NODES)
             .credentials("monitor", "monitor-secret")
-            .copies(1)
             .downAfter(Duration.ofSeconds(5))
             .build();
     try (RedisFailoverClient redis = application().monitor(monitor).build()) {
@@ -152,10 +149,8 @@ class SecurityPageIT {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
         .clientConfig(user("app"))
-        .preset(Preset.RECOMMENDED)
         .startTimeout(Duration.ofSeconds(60))
-        .callTimeout(Duration.ofSeconds(60))
-        .copyTimeout(Duration.ofSeconds(30));
+        .callTimeout(Duration.ofSeconds(60));
   }
 
   @Test
@@ -198,7 +193,7 @@ class SecurityPageIT {
   }
 
   private static void use(RedisFailoverClient redis, long round) {
-    assertThat(redis.durable().incr("rounds")).isEqualTo(round);
+    assertThat(redis.incr("rounds")).isEqualTo(round);
     assertThat(redis.durable().del("missing")).isZero();
     assertThat(redis.get("rounds")).isEqualTo(Long.toString(round));
     redis.transact(t -> t.del("other"));
@@ -228,7 +223,8 @@ class SecurityPageIT {
               + " "
               + fields.get(fields.indexOf("object") + 1));
     }
-    denied.removeIf(d -> d.matches(".*monitor (config.[gs]et|function.kill)|\\S+ client.setinfo"));
+    denied.removeIf(
+        d -> d.matches(".*monitor (config.[gs]et|function.kill)|app select|\\S+ client.setinfo"));
     return denied;
   }
 }

@@ -19,10 +19,6 @@ class SiteIT {
   private static final Path SITE = Path.of("target/site");
   private static final Path SOURCES = Path.of("src/site/markdown");
 
-  /** The start page, and the pages that only forward the links of released alerts. */
-  private static final Set<String> UNLISTED =
-      Set.of("index.html", "faq.html", "failure-modes.html");
-
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
   private static final Pattern ANCHOR = Pattern.compile("(?:id|name)=\"([^\"]*)\"");
 
@@ -33,7 +29,7 @@ class SiteIT {
       for (Path source : (Iterable<Path>) sources::iterator) {
         String page = SOURCES.relativize(source).toString().replaceAll("\\.md$", ".html");
         assertThat(SITE.resolve(page)).exists();
-        if (!UNLISTED.contains(page)) {
+        if (!"index.html".equals(page)) {
           assertThat(index).as("the menu").contains("href=\"" + page + "\"");
         }
       }

@@ -145,8 +145,7 @@ class SentinelPortClientsIT {
             DefaultJedisClientConfig.builder().build(),
             directory);
     for (NodeAddress port : site.ports()) {
-      startMonitor(
-          site, port, List.of("sentinelPort.peers=" + list(site.ports()), "unreachableAfter=3s"));
+      startMonitor(site, port, List.of("sentinelPort.peers=" + list(site.ports())));
     }
     awaitReady(site);
     addPredis(site);

@@ -15,7 +15,6 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -171,7 +170,7 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
   public void sharedConnection() {
     fail(Point.START_THREAD, "ha-starter", 2);
     failTwice(Point.SERVE_SHARED);
-    try (RedisFailoverClient client = client(Map.of("sharedConnections", "on"))) {
+    try (RedisFailoverClient client = client(Map.of())) {
       await()
           .ignoreExceptionsInstanceOf(JedisException.class)
           .until(() -> client.incr("n") > 0 && areOvercome());
@@ -180,7 +179,7 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
 
   /** A caller that cannot request the shared connection does not keep later ones from doing so. */
   public void sharedConnectionRequest() {
-    try (RedisFailoverClient client = client(Map.of("sharedConnections", "on"))) {
+    try (RedisFailoverClient client = client(Map.of())) {
       fail(Point.SERVE_SHARED, "ha-.*", 0);
       failCall(client, Point.START_SHARED);
       await().until(() -> client.incr("n") > 0 && areOvercome());
@@ -254,9 +253,7 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
     }
   }
 
-  private RedisFailoverClient client(Map<String, String> further) {
-    Map<String, String> settings = new HashMap<>(further);
-    settings.put("election", "nodes");
+  private RedisFailoverClient client(Map<String, String> settings) {
     RedisFailoverClient client =
         RedisFailoverClient.builder()
             .nodes(group.addresses())

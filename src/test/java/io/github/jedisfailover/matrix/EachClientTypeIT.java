@@ -41,7 +41,7 @@ class EachClientTypeIT {
           Class<? extends UnifiedJedis> type = Class.forName(name).asSubclass(UnifiedJedis.class);
           clients.add(RedisFailover.builder().uri(redis.uri()).build().as(type));
           clients.add(
-              RedisFailover.builder().uri(redis.uri() + "&sharedConnections=on").build().as(type));
+              RedisFailover.builder().uri(redis.uri() + "&sharedConnections=off").build().as(type));
           clients.add(RedisFailover.builder().uri(redis.uri() + CACHED).build().as(type));
         }
       }

@@ -13,7 +13,7 @@ class RowTest {
 
   @Test
   void aTestTaggedAloneRunsOnlyInTheTimeSensitiveRow() {
-    Row row = row(QUEUE + "#rejectedMarkersShareOneTimeout");
+    Row row = row(QUEUE + "#aWriteAtMaxmemoryWaitsForOneTimeout");
     assertThat(row.hasTests()).isFalse();
     assertThat(row.timeSensitive().hasTests()).isTrue();
   }

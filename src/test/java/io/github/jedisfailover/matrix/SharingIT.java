@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Workload;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SharedCounts;
@@ -37,7 +36,6 @@ class SharingIT {
             .nodes(node.address())
             .staticNodes()
             .clientConfig(config.clientName("sharing").build())
-            .sharedConnections(SharedConnections.ON)
             .metrics(counts)
             .build();
     counts.repeatUntilShared(() -> client.set("k", "v"));

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 
@@ -24,33 +23,28 @@ final class Bystander implements AutoCloseable {
   private static final int POOL_SIZE = 3;
   private static final int READS = 8;
 
-  /** A durable write shares a connection only if this timeout is below {@code callTimeout}. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TrialRun run;
   private final RedisNode master;
   private final List<RedisNode> nodes;
   private final List<ClientFigures> figures = new ArrayList<>();
-  private final boolean borrows;
-  private final Client reader;
-  private final Client writer;
+  private final Client client;
 
   Bystander(TrialRun run) {
     this.run = run;
     master = run.deployment().group().master();
     nodes = run.deployment().group().nodes();
-    borrows = run.setup().client() == Setup.ClientType.JEDIS_POOL;
-    reader = open(ReadFrom.REPLICA_PREFERRED);
-    writer = borrows ? open(ReadFrom.MASTER) : reader;
+    client = open();
   }
 
   /** With a stronger consistency, the writes would also decide where a read runs. */
-  private Client open(ReadFrom policy) {
+  private Client open() {
     FailoverMetrics metrics =
         new FailoverMetrics() {
           @Override
-          public FailoverMetrics ofClient(ClientFigures client) {
-            figures.add(client);
+          public FailoverMetrics ofClient(ClientFigures own) {
+            figures.add(own);
             return this;
           }
         };
@@ -58,11 +52,15 @@ final class Bystander implements AutoCloseable {
         run.setup().withoutWriteRetries(POOL_SIZE, TIMEOUT),
         run.deployment().endpoints(),
         new CacheProbe(),
-        builder -> builder.readFrom(policy).consistency(Consistency.EVENTUAL).metrics(metrics));
+        builder ->
+            builder
+                .readFrom(ReadFrom.REPLICA_PREFERRED)
+                .consistency(Consistency.EVENTUAL)
+                .metrics(metrics));
   }
 
-  Client client(boolean writes) {
-    return writes ? writer : reader;
+  Client client() {
+    return client;
   }
 
   /** An overloaded machine can also make the client avoid a replica or replace connections. */
@@ -81,8 +79,7 @@ final class Bystander implements AutoCloseable {
               "%s served the reads, with the master %s, after %s".formatted(serving, master, call));
     }
     run.require("a connection stays in use after " + call, () -> connectionsInUse() == 0);
-    Leftovers.check(reader, run.violations());
-    Leftovers.check(writer, run.violations());
+    Leftovers.check(client, run.violations());
     useMaster(); // The client discards a distrusted connection only at its next use.
     lost.removeAll(connections());
     if (lost.size() > 1) {
@@ -90,23 +87,19 @@ final class Bystander implements AutoCloseable {
     }
   }
 
-  /** The metrics count an idle {@code Jedis} of a pool as used. */
   private long connectionsInUse() {
-    return borrows
-        ? reader.borrowed().getAsLong() + writer.borrowed().getAsLong()
-        : figures.get(0).pools().stream().mapToLong(PoolFigures::used).sum();
+    return figures.get(0).pools().stream().mapToLong(PoolFigures::used).sum();
   }
 
-  /** A pool may lend the same {@code Jedis} each time. The other clients use every replica. */
   private boolean areUsual(List<RedisNode> serving) {
-    return !serving.contains(master) && (borrows || serving.size() == nodes.size() - 1);
+    return !serving.contains(master) && serving.size() == nodes.size() - 1;
   }
 
   /** Returns the nodes that served some reads, which the client-side cache does not store. */
   private List<RedisNode> read() {
     nodes.forEach(node -> FaultInjector.operate(node, "CONFIG", "RESETSTAT"));
     for (int i = 0; i < READS; i++) {
-      try (Session session = reader.session()) {
+      try (Session session = client.session()) {
         expect(-2, session.commands().ttl("absent"));
       }
     }
@@ -116,7 +109,7 @@ final class Bystander implements AutoCloseable {
   /** Uses each pooled connection, and the shared one if there is one. */
   private void useMaster() {
     withFullPool(() -> {});
-    try (Session session = writer.session()) {
+    try (Session session = client.session()) {
       expect(0, session.commands().del("absent"));
     }
   }
@@ -137,7 +130,7 @@ final class Bystander implements AutoCloseable {
       action.run();
       return;
     }
-    try (Session session = writer.session();
+    try (Session session = client.session();
         AbstractTransaction transaction = session.transaction(Optional.of("watched"))) {
       hold(connections - 1, action);
       transaction.discard();
@@ -148,8 +141,13 @@ final class Bystander implements AutoCloseable {
   boolean seesBlockedCall() {
     return connections(master).stream()
         .anyMatch(
-            line ->
-                line.matches(".* flags=\\w*b.* cmd=(incrby|rpush|eval|exec|wait|pexpireat) .*"));
+            line -> line.matches(".* flags=\\w*b.* cmd=(incrby|rpush|eval|exec|pexpireat) .*"));
+  }
+
+  /** Whether the master has run the call's last write, which creates a key of its own. */
+  boolean seesApplied(InterruptedCall call) {
+    List<Command> writes = call.step().commands();
+    return FaultInjector.operate(master, "EXISTS", writes.get(writes.size() - 1).key()).equals(1L);
   }
 
   /** Returns the clients' connections, each as its node and its ID. */
@@ -171,10 +169,10 @@ final class Bystander implements AutoCloseable {
     }
   }
 
-  /** A socket that the clients have lost track of stays open after they are closed. */
+  /** A socket that the client has lost track of stays open after it is closed. */
   @Override
   public void close() {
-    Stream.of(reader, writer).distinct().forEach(Client::close);
+    client.close();
     if (!Waiting.until(() -> connections().isEmpty())) {
       run.violations().add(Violation.Kind.CONNECTION_LEAKED, connections() + " after close()");
     }

@@ -60,7 +60,7 @@ record Client(
             () -> new BorrowingSession(pool::getResource),
             pool::dump,
             () -> 0,
-            pool::getNumActive,
+            () -> Leftovers.borrowedIn(pool.dump()) + pool.getNumActive(),
             pool::close);
       }
       case AS_POOL -> {

@@ -46,10 +46,9 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 7000000 on use {@code asPool()} of the client or of a view, and draw their
  *       kind of scenario from the earlier ranges. Some threads keep one object through all faults,
  *       and the others borrow one for each step.
- *   <li>A third of the seeds in each range use a preset, with {@link Substitutes} in their programs
- *       and a multiplexed slow read. {@code -Dmodel.preset=true} leaves out the other new seeds.
- *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. Their preset is
- *       {@code recommended}, and that of the others is {@code standard}. {@code
+ *   <li>A third of the seeds in each range have {@link Substitutes} in their programs and a
+ *       multiplexed slow read. {@code -Dmodel.substitutes=true} leaves out the other new seeds.
+ *   <li>Half of the seeds use {@code retryWrites}, which relaxes no guarantee. {@code
  *       -Dmodel.retryWrites=true} leaves out the other new seeds.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
@@ -141,7 +140,7 @@ class ClientModelIT {
 
   private static boolean canRun(long seed) {
     Scenario scenario = Scenario.draw(seed);
-    if (Boolean.getBoolean("model.preset") && !scenario.setup().preset()
+    if (Boolean.getBoolean("model.substitutes") && !scenario.setup().substitutes()
         || Boolean.getBoolean("model.retryWrites") && !scenario.setup().retryWrites()) {
       return false;
     }

@@ -33,21 +33,30 @@ final class FixedSeeds {
   /** These seeds use {@code asPool()} with the README's settings, in failovers and switchovers. */
   private static final String AS_POOL_WITH_README = "7005157,7188674";
 
+  /** These seeds use a {@code JedisFailoverPool} in switchovers and failovers. */
+  private static final String LIMITED_POOL = "1000170,1000211";
+
   /** These add a comparison with plain Jedis, a view's durability, the cache, and trials. */
   private static final String AS_POOL = "7000000,7000002,7000016,7000019";
 
   /**
-   * One seed each with voters, the preset, node election, {@code retryWrites}, the README's
-   * settings, and interrupts of platform threads.
+   * One seed each with voters, substitutes, node election, {@code retryWrites} with {@code async},
+   * the README's settings, and interrupts of platform threads.
    */
-  private static final String GATE_ROUND = "12,1000006,1000011,1000146,1001241,6000016";
+  private static final String GATE_ROUND = "12,1000006,1000011,35,1001241,6000016";
 
   private FixedSeeds() {}
 
   static String of(Seeds.Tier tier) {
     return tier == Seeds.Tier.GATE
         ? String.join(",", GATE_ROUND, AS_POOL_WITH_README)
-        : String.join(",", WITHOUT_RETRY_WRITES, WITH_RETRY_WRITES, AS_POOL_WITH_README, AS_POOL);
+        : String.join(
+            ",",
+            WITHOUT_RETRY_WRITES,
+            WITH_RETRY_WRITES,
+            AS_POOL_WITH_README,
+            LIMITED_POOL,
+            AS_POOL);
   }
 
   /** These seeds never draw the setting, so that they keep the scenarios that found faults. */

@@ -3,8 +3,8 @@ package io.github.jedisfailover.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.config.Consistency;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,11 +43,11 @@ class FixedSeedsTest {
   }
 
   private static boolean followsReadme(Setup setup) {
-    return setup.preset()
+    return setup.shared() == SharedConnections.ALL
         && setup.retryWrites()
         && setup.discovery() == Setup.Discovery.NODE_ELECTION
-        && setup.durability() == Durability.ASYNC
-        && setup.consistency() == Consistency.FOLLOWING
+        && setup.unsetDurability()
+        && setup.consistency() == Consistency.STRONG
         && setup.readFrom() == ReadFrom.REPLICA_PREFERRED
         && setup.cache().isEmpty();
   }

@@ -53,6 +53,7 @@ record FullPoolTrial(List<ReadStyle> styles, boolean pipelinedWrites, int leadMi
 
   private void fillPools(TrialRun run, RedisNode master) {
     int size = run.setup().poolSize();
+    long before = waitingWrites(run.setup(), master);
     for (int i = 0; i < styles.size() * size; i++) {
       RedisFailoverClient client = run.clients().get(i / size).failoverClient();
       boolean singlesUsePool = styles.get(i / size).shared() == SharedConnections.OFF;
@@ -69,18 +70,26 @@ record FullPoolTrial(List<ReadStyle> styles, boolean pipelinedWrites, int leadMi
     }
     run.awaitTasks(
         "the writes do not wait",
-        () ->
-            Integer.parseInt(master.info("clients").getOrDefault("blocked_clients", "0"))
-                >= styles.size() * size);
+        () -> waitingWrites(run.setup(), master) - before >= (long) styles.size() * size);
+  }
+
+  /**
+   * A durable write waits in the client once the master has applied it. WAIT blocks at the master.
+   */
+  private static long waitingWrites(Setup setup, RedisNode master) {
+    return Long.parseLong(
+        setup.copies() > 0
+            ? master.command("GET", KEY).toString()
+            : master.info("clients").getOrDefault("blocked_clients", "0"));
   }
 
   private void writeAndWait(Setup setup, RedisFailoverClient client, boolean singlesUsePool) {
-    if (setup.copies() == 0) {
+    if (setup.copies() == 0 || pipelinedWrites) { // Only WAIT holds its connection.
       try (AbstractPipeline pipeline = client.pipelined()) {
         pipeline.incr(KEY);
         pipeline.sendCommand(Protocol.Command.WAIT, "1", "8000");
       }
-    } else if (singlesUsePool && !pipelinedWrites) {
+    } else if (singlesUsePool) {
       client.durable().incr(KEY);
     } else {
       try (AbstractPipeline pipeline = client.durable().pipelined()) {

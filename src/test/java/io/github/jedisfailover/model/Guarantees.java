@@ -40,14 +40,13 @@ record Guarantees(Setup setup, Phase phase) {
   }
 
   /**
-   * Whether the client may run the command twice. It never retries scripts, messages, transactions
-   * or the commands of a {@code JedisFailoverPool}.
+   * Whether the client may run the command twice. It never retries scripts, messages or
+   * transactions.
    */
   boolean mayRepeat(Observation observation) {
     Command command = observation.command();
     Step.Form form = observation.step().form();
     return setup.retriesUnknown()
-        && setup.client() != Setup.ClientType.JEDIS_POOL
         && (form == Step.Form.SINGLE || form == Step.Form.PIPELINE)
         && !isCalm()
         && command.verb().writes()
@@ -62,7 +61,8 @@ record Guarantees(Setup setup, Phase phase) {
    *     which case replicas serve what they have
    */
   boolean mayReadStale(boolean masterWasUnresponsive) {
-    if (setup.readFrom().equals(ReadFrom.MASTER)) {
+    if (setup.readFrom().equals(ReadFrom.MASTER)
+        || setup.consistency() == Consistency.STRONG && setup.unsetDurability()) {
       return false;
     }
     return setup.consistency() == Consistency.EVENTUAL
@@ -82,17 +82,18 @@ record Guarantees(Setup setup, Phase phase) {
   }
 
   boolean readsAreMonotonic() {
-    return setup.consistency() == Consistency.MONOTONIC || setup.readFrom().equals(ReadFrom.MASTER);
+    return setup.consistency() == Consistency.MONOTONIC
+        || setup.consistency() == Consistency.STRONG && setup.cache().isEmpty()
+        || setup.readFrom().equals(ReadFrom.MASTER);
   }
 
   /** Whether the step runs on one connection that the library cannot replace for the caller. */
   boolean holdsConnection(Step step) {
     return switch (setup.client()) {
       case FAILOVER_CLIENT -> false;
-      case REDIS_CLIENT ->
+      case REDIS_CLIENT, JEDIS_POOL ->
           step.form() == Step.Form.WATCHED_TRANSACTION || step.form() == Step.Form.SUBSCRIPTION;
       case AS_POOL, VIEW_AS_POOL -> step.form() == Step.Form.WATCHED_TRANSACTION;
-      case JEDIS_POOL -> true;
     };
   }
 
@@ -137,7 +138,7 @@ record Guarantees(Setup setup, Phase phase) {
   boolean documents(Step step, RuntimeException failure) {
     if (failure instanceof AbortedTransaction) {
       // A connection without a socket reports a lost WATCH as a changed key.
-      return setup.client() != Setup.ClientType.JEDIS_POOL && holdsConnection(step);
+      return holdsConnection(step);
     }
     if (failure instanceof OutcomeUnknownException || Outcome.saysNotApplied(failure)) {
       boolean isPlain = failure.getClass() == JedisException.class;

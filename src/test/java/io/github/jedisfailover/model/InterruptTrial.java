@@ -65,21 +65,19 @@ record InterruptTrial(Caller.Kind threads, List<InterruptedCall> calls) implemen
                 self.interrupt();
               }
               result.complete(
-                  checker.check(
-                      call.step(),
-                      self,
-                      () -> execute(bystander.client(call.writes()), call.step())));
+                  checker.check(call.step(), self, () -> execute(bystander.client(), call.step())));
             });
     caller.thread().setUncaughtExceptionHandler((thread, e) -> result.completeExceptionally(e));
     RedisGroup group = run.deployment().group();
     Runnable atMaster = () -> interrupt(run, call, caller, bystander::seesBlockedCall);
+    Runnable onceApplied = () -> interrupt(run, call, caller, () -> bystander.seesApplied(call));
     Runnable afterDelay = () -> interrupt(run, call, caller, () -> true);
     switch (call.moment()) {
       case BEFORE -> caller.thread().start();
       case READING, WRITING, BLOCKED -> afterDelay.run();
       case AT_FULL_POOL -> bystander.withFullPool(afterDelay);
       case AT_PAUSED_MASTER -> TrialRun.whileLagging(List.of(group.master()), atMaster);
-      case AWAITING_REPLICAS -> TrialRun.whileLagging(group.replicas(), atMaster);
+      case AWAITING_REPLICAS -> TrialRun.whileLagging(group.replicas(), onceApplied);
     }
     run.require(call + " does not return", result::isDone);
     Observation first = result.join().observations().get(0);

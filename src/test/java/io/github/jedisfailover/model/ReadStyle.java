@@ -41,12 +41,12 @@ record ReadStyle(
     REDIS_CLIENT
   }
 
-  /** The client regards {@code HVALS} as potentially slow, and the other commands as short. */
+  /** The client regards {@code HGETALL} as potentially slow, and the other commands as short. */
   enum Query {
     GET,
     MGET,
     HGET,
-    HVALS
+    HGETALL
   }
 
   /** Draws one style with single reads and one with pipelines for each demand. */
@@ -70,11 +70,6 @@ record ReadStyle(
       }
     }
     return styles;
-  }
-
-  /** With the preset, each style that multiplexes also multiplexes {@code HVALS}. */
-  SharedConnections sharedIn(Setup setup) {
-    return setup.preset() && shared != SharedConnections.OFF ? SharedConnections.ALL : shared;
   }
 
   private static ReadFrom policy(Draw draw, Demand demand) {

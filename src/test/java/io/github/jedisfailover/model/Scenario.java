@@ -88,7 +88,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
     Setup setup = Setup.draw(seed, draw.percent(60)).forTrials(draw);
     List<Trial> trials = new ArrayList<>();
     trials.add(SlowReadTrial.draw(new Draw(seed, 11)));
-    if (setup.preset()) {
+    if (setup.substitutes()) {
       trials.add(SlowReadTrial.drawMultiplexed(new Draw(seed, 17)));
     }
     trials.add(MasterStallTrial.draw(new Draw(seed, 12)));
@@ -149,10 +149,7 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   /** Counts the failovers under load in which only {@code retryWrites} can retry a sent write. */
   long chancesToRetry() {
-    boolean applies =
-        setup.retryWrites()
-            && !setup.retriesUnknown()
-            && setup.client() != Setup.ClientType.JEDIS_POOL;
+    boolean applies = setup.retryWrites() && !setup.retriesUnknown();
     return applies
         ? phases.stream().filter(p -> !p.whileIdle() && p.fault().causesFailover()).count()
         : 0;

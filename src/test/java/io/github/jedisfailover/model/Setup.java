@@ -3,9 +3,7 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.FailoverBuilder;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SharedConnections;
@@ -23,8 +21,10 @@ import redis.clients.jedis.RedisProtocol;
  * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or a {@link
  * Deployment}.
  *
- * @param preset whether a preset is set, and selects {@code shared}. It is {@link
- *     Preset#RECOMMENDED} with {@code retryWrites}, and otherwise {@link Preset#STANDARD}.
+ * @param unsetDurability whether {@code durability}, {@code copies} and {@code copyTimeout} are
+ *     unset
+ * @param substitutes whether the programs use {@link Substitutes}, and a trial multiplexes a slow
+ *     read
  * @param retriesUnknown whether the client opts in to retrying writes with an unknown outcome
  * @param retryWrites whether the client retries writes that the next master provably lacks
  * @param childJvm whether the client runs in a separate JVM, which can be paused
@@ -33,8 +33,9 @@ record Setup(
     Conditions conditions,
     ClientType client,
     Durability durability,
+    boolean unsetDurability,
     SharedConnections shared,
-    boolean preset,
+    boolean substitutes,
     Consistency consistency,
     ReadFrom readFrom,
     boolean retriesUnknown,
@@ -97,7 +98,7 @@ record Setup(
     NODE_ELECTION
   }
 
-  /** The preset has its own random sequence, and replaces half of the setups that multiplex. */
+  /** Half of the setups that multiplex use substitutes, by a separate random sequence. */
   static Setup draw(long seed, boolean nodeElection) {
     Draw draw = new Draw(seed, 0);
     Conditions conditions =
@@ -111,8 +112,9 @@ record Setup(
     Durability durability =
         draw.percent(30) ? Durability.REPLICATED : draw.oneOf(Durability.values());
     SharedConnections shared = drawShared(draw);
-    boolean preset = shared != SharedConnections.OFF && new Draw(seed, 15).percent(50);
-    Consistency consistency = draw.oneOf(Consistency.values());
+    boolean substitutes = shared != SharedConnections.OFF && new Draw(seed, 15).percent(50);
+    Consistency consistency =
+        draw.oneOf(Consistency.FOLLOWING, Consistency.MONOTONIC, Consistency.EVENTUAL);
     ReadFrom readFrom =
         draw.oneOf(
             ReadFrom.REPLICA_PREFERRED, ReadFrom.REPLICA_PREFERRED, ReadFrom.ANY, ReadFrom.MASTER);
@@ -128,15 +130,25 @@ record Setup(
     boolean retryWrites = marking.percent(50) && !FixedSeeds.isWithoutRetryWrites(seed);
     Duration shortTimeout =
         retryWrites && marking.percent(50) ? DEFAULT_SOCKET_TIMEOUT : Duration.ofMillis(700);
+    boolean unsetDurability =
+        nodeElection
+            && client != ClientType.VIEW_AS_POOL
+            && new Draw(seed, 50).percent(50)
+            && !FixedSeeds.isWithoutRetryWrites(seed);
+    boolean strong =
+        consistency == Consistency.FOLLOWING
+            && client != ClientType.VIEW_AS_POOL // Its client is async.
+            && (unsetDurability
+                || durability != Durability.ASYNC && new Draw(seed, 51).percent(50));
     return new Setup(
         conditions,
         client,
-        durability,
-        preset ? SharedConnections.ALL : shared,
-        preset,
-        consistency,
-        // A borrowed Jedis is one connection, so a pool that is used for writes has to use the
-        // master.
+        unsetDurability ? Durability.REPLICATED : durability,
+        unsetDurability,
+        shared,
+        substitutes,
+        strong ? Consistency.STRONG : consistency,
+        // This pool reads from the master by default.
         client == ClientType.JEDIS_POOL ? ReadFrom.MASTER : readFrom,
         retriesUnknown,
         retryWrites,
@@ -159,9 +171,8 @@ record Setup(
         : draw.oneOf(ClientType.FAILOVER_CLIENT, ClientType.JEDIS_POOL, ClientType.REDIS_CLIENT);
   }
 
-  /** {@link SharedConnections#ALL} comes with the preset. */
   static SharedConnections drawShared(Draw draw) {
-    return draw.oneOf(SharedConnections.OFF, SharedConnections.ON, SharedConnections.AUTO);
+    return draw.oneOf(SharedConnections.OFF, SharedConnections.ALL, SharedConnections.ALL);
   }
 
   /** Draws a small pool and a long socket timeout. The monitors start no failover. */
@@ -170,8 +181,9 @@ record Setup(
         Conditions.CALM,
         client,
         durability,
+        unsetDurability,
         shared,
-        preset,
+        substitutes,
         consistency,
         readFrom,
         retriesUnknown,
@@ -191,8 +203,9 @@ record Setup(
         conditions,
         client,
         durability,
+        unsetDurability,
         shared,
-        preset,
+        substitutes,
         consistency,
         readFrom,
         false,
@@ -207,16 +220,17 @@ record Setup(
   }
 
   /**
-   * Adds a cache. {@code JedisFailoverPool} refuses it and {@code ReadFrom.MASTER} bypasses it, so
-   * both are replaced.
+   * Adds a cache. {@code ReadFrom.MASTER} bypasses it, so that policy is replaced, and so is {@code
+   * JedisFailoverPool}, which has no statistics of its cache.
    */
   Setup withCache(Draw draw) {
     return new Setup(
         conditions,
         client == ClientType.JEDIS_POOL ? ClientType.REDIS_CLIENT : client,
         durability,
+        unsetDurability,
         shared,
-        preset,
+        substitutes,
         consistency,
         readFrom.equals(ReadFrom.MASTER)
             ? draw.oneOf(ReadFrom.MASTER_PREFERRED, ReadFrom.REPLICA_PREFERRED)
@@ -259,18 +273,15 @@ record Setup(
     return durability == Durability.REPLICATED ? 1 : 0;
   }
 
-  /** The explicit timeouts and {@code downAfter} override the times of either preset. */
-  private Preset selectedPreset() {
-    return retryWrites ? Preset.RECOMMENDED : Preset.STANDARD;
-  }
-
   /** Returns the settings that all clients have in node election. */
   MonitorConfig election() {
-    MonitorConfig.Builder builder = MonitorConfig.builder().downAfter(downAfter()).copies(copies());
-    // The preset's unreachableAfter would fail over during a transient fault.
-    return preset && conditions != Conditions.TRANSIENT
-        ? builder.preset(selectedPreset()).build()
-        : builder.election(ElectionMode.NODES).build();
+    MonitorConfig.Builder builder = MonitorConfig.builder().downAfter(downAfter());
+    if (!unsetDurability) {
+      builder.copies(copies());
+    }
+    // The default of unreachableAfter would fail over during a transient fault.
+    return (conditions == Conditions.TRANSIENT ? builder.withoutUnreachableAfter() : builder)
+        .build();
   }
 
   <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints, CacheProbe probe) {
@@ -289,14 +300,12 @@ record Setup(
         .poolConfig(pool)
         .startTimeout(Duration.ofSeconds(60))
         .callTimeout(callTimeout())
-        .copyTimeout(socketTimeout())
-        .durability(durability)
         .consistency(consistency)
-        .readFrom(readFrom);
-    if (preset) {
-      builder.preset(selectedPreset());
-    } else {
-      builder.sharedConnections(shared).retryWrites(retryWrites);
+        .readFrom(readFrom)
+        .sharedConnections(shared)
+        .retryWrites(retryWrites);
+    if (!unsetDurability) {
+      builder.copyTimeout(socketTimeout()).durability(durability);
     }
     cache.ifPresent(
         c -> builder.cacheConfig(c.config()).cacheLimits(c.limits()).observeCalls(probe));

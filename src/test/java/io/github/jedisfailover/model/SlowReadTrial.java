@@ -49,7 +49,7 @@ record SlowReadTrial(
         draw.magnitude(600, 1500));
   }
 
-  /** Draws single reads that the preset multiplexes. */
+  /** Draws single reads that the client multiplexes. */
   static SlowReadTrial drawMultiplexed(Draw draw) {
     SlowReadTrial any = draw(draw);
     return new SlowReadTrial(
@@ -79,8 +79,8 @@ record SlowReadTrial(
       if (query == SlowQuery.ZRANGE) {
         // Reads of collections have shared connections of their own. The key selects the replica.
         AtomicInteger keys = new AtomicInteger();
-        Runnable read = () -> jedis.hkeys("absent" + keys.incrementAndGet());
-        awaitReplicaReads(run, "hkeys", read);
+        Runnable read = () -> jedis.smembers("absent" + keys.incrementAndGet());
+        awaitReplicaReads(run, "smembers", read);
         counts.repeatUntilShared(read);
       }
       if (fastBefore) {

@@ -3,9 +3,9 @@ package io.github.jedisfailover.model;
 import java.util.List;
 
 /**
- * Replaces the most frequent single commands by scripts and by reads of a whole value, which only
- * the preset multiplexes, and by the writes that give those reads their data. The choices come from
- * a separate random sequence, and change nothing else in a program.
+ * Replaces the most frequent single commands by scripts and by reads of a whole value, and by the
+ * writes that give those reads their data. The choices come from a separate random sequence, and
+ * change nothing else in a program.
  */
 final class Substitutes {
   private static final List<Verb> REPLACED = List.of(Verb.INCRBY, Verb.RPUSH);
@@ -26,7 +26,7 @@ final class Substitutes {
 
   Substitutes(Draw draw, Setup setup) {
     this.draw = draw;
-    percent = setup.preset() ? draw.oneOf(50, 90) : 0;
+    percent = setup.substitutes() ? draw.oneOf(50, 90) : 0;
   }
 
   Verb of(Verb verb) {

@@ -68,7 +68,7 @@ final class TrialRun implements AutoCloseable {
               .configure(RedisFailover.builder(), deployment.endpoints(), new CacheProbe())
               .durability(Durability.ASYNC)
               .consistency(style.consistency())
-              .sharedConnections(style.sharedIn(setup))
+              .sharedConnections(style.shared())
               .readFrom(style.entry() == ReadStyle.Entry.VIEW ? setup.readFrom() : style.policy())
               .build();
       clients.add(client);

@@ -8,6 +8,7 @@ import io.github.jedisfailover.SessionToken;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
@@ -66,7 +67,7 @@ final class VersionReader {
     String next = Long.toString(++version);
     switch (style.query()) {
       case GET, MGET -> calls.commands().set(key, next);
-      case HGET, HVALS -> calls.commands().hset(key, FIELD, next);
+      case HGET, HGETALL -> calls.commands().hset(key, FIELD, next);
     }
     writtenAt = System.nanoTime();
   }
@@ -76,7 +77,7 @@ final class VersionReader {
     String next = Long.toString(++version);
     switch (style.query()) {
       case GET, MGET -> FaultInjector.operate(master, "SET", key, next);
-      case HGET, HVALS -> FaultInjector.operate(master, "HSET", key, FIELD, next);
+      case HGET, HGETALL -> FaultInjector.operate(master, "HSET", key, FIELD, next);
     }
     writtenAt = System.nanoTime();
   }
@@ -119,7 +120,7 @@ final class VersionReader {
           case GET -> jedis.get(key);
           case MGET -> jedis.mget(key);
           case HGET -> jedis.hget(key, FIELD);
-          case HVALS -> jedis.hvals(key);
+          case HGETALL -> jedis.hgetAll(key);
         });
   }
 
@@ -132,7 +133,7 @@ final class VersionReader {
               case GET -> pipeline.get(key);
               case MGET -> pipeline.mget(key);
               case HGET -> pipeline.hget(key, FIELD);
-              case HVALS -> pipeline.hvals(key);
+              case HGETALL -> pipeline.hgetAll(key);
             });
       }
       pipeline.sync();
@@ -141,6 +142,9 @@ final class VersionReader {
   }
 
   private static Object unwrap(Object reply) {
+    if (reply instanceof Map<?, ?> hash && hash.size() == 1) {
+      return hash.get(FIELD);
+    }
     return reply instanceof List<?> list && list.size() == 1 ? list.get(0) : reply;
   }
 }

@@ -23,28 +23,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8, a1b9c219 and
- * 53785e6f; see {@link ElectionWord#FILES}.
+ * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8, a1b9c219, 53785e6f
+ * and 2b4dfb3e; see {@link ElectionWord#FILES}.
  */
 class ElectionStateIT {
   private static final List<String> RECORDED =
       List.of("127.0.0.41:17001", "127.0.0.42:17002", "127.0.0.43:17003");
 
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({"without-copies, 0", "with-copies, 1"})
-  void aClientContinuesTheStoredGroup(String state, int copies) throws IOException {
+  @ParameterizedTest(name = "{0}, {2}")
+  @CsvSource({"without-copies, 0, wait", "with-copies, 1, wait", "with-copies, 1, strict"})
+  void aClientContinuesTheStoredGroup(String state, int copies, String whenUncertain)
+      throws IOException {
     try (ElectionStage stage = new ElectionStage(2)) {
       List<RedisNode> nodes = stage.group().nodes();
       restartFrom(ElectionWord.FILES.resolve(state), nodes, new Moved(stage.servers()));
       RedisNode master = nodes.get(1);
       ElectionRecord stored = ElectionStage.record(master);
 
-      RedisFailoverClient client = stage.client(Map.of("masterName", "orders", "copies", copies));
+      RedisFailoverClient client =
+          stage.client(
+              Map.of("masterName", "orders", "copies", copies, "whenUncertain", whenUncertain));
 
-      if (copies == 0) {
+      if (!whenUncertain.equals("strict")) {
         stage.awaitHealthy(client);
         client.set("key", "value");
-        assertThat(master.command("GET", "key")).isEqualTo("value");
+        assertThat(stage.group().master().command("GET", "key")).isEqualTo("value");
       } else {
         // All nodes are empty, so only the stored state shows that durable writes may be missing.
         await()
@@ -161,6 +164,31 @@ class ElectionStateIT {
                     .isEqualTo(ReleasedHistoryTest.CHANGES);
                 assertThat(changes.get(changes.size() - 1).master()).isEqualTo(master.toString());
               });
+    }
+  }
+
+  /** The proof in a file belongs to an earlier process, so the leader must rewrite the file. */
+  @Test
+  @NeedsRedis7("the length of the setting")
+  void aClientReplacesTheStoredRewriteProof() throws IOException {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      List<RedisNode> nodes = stage.group().nodes();
+      restartFrom(ElectionWord.FILES.resolve("rewrite-proof"), nodes, new Moved(stage.servers()));
+      RedisNode node = nodes.get(0);
+      Register stored = Register.parse(ElectionStage.setting(node));
+      assertThat(stored.proof()).isNotEmpty();
+
+      stage.awaitHealthy(stage.client(Map.of("masterName", "orders")));
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(Register.parse(ElectionStage.setting(node)).proof())
+                      .isNotEmpty()
+                      .isNotEqualTo(stored.proof()));
+      assertThat(node.calls("config|rewrite")).isPositive();
+      assertThat(ElectionStage.record(node).groupId()).isEqualTo(stored.record().groupId());
+      assertThat(Register.parse(ElectionStage.setting(node)).label()).isEqualTo(stored.label());
     }
   }
 

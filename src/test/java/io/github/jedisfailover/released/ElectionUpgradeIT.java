@@ -19,14 +19,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Upgrades clients with node election from a release and rolls them back, under load. Each leader
- * replaces a crashed master while a client of the other version follows it, and then exits. {@code
- * .ci/rolling-upgrade} builds the release and runs this class.
+ * Upgrades clients with node election from the latest release and rolls them back, under load. Each
+ * leader replaces a crashed master while a client of the other version follows it, and then exits.
+ * No write of the current version may be lost, although a replica lags at each of those crashes.
+ * {@code .ci/rolling-upgrade} builds the release and runs this class.
  */
 @Tag("upgrade")
 class ElectionUpgradeIT {
@@ -37,33 +41,39 @@ class ElectionUpgradeIT {
   private static final String HEALTHY_FOLLOWER = "follower []";
 
   @BeforeEach
-  void needsAReleaseWithNodeElection() {
+  void needsTheRelease() {
     assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
-    assumeTrue(Version.releaseSupports("election"), "the release has no node election");
   }
 
-  @Test
-  void bothVersionsLeadInTurn() throws IOException {
-    upgradeAndRollBack(0);
+  @ParameterizedTest(name = "{0}, durable() and copies: {1}")
+  @CsvSource({"RELEASED, true", "RELEASED_WITHOUT_PRESET, false", "RELEASED_WITHOUT_PRESET, true"})
+  void bothVersionsLeadInTurn(Version release, boolean durable) throws IOException {
+    upgradeAndRollBack(release, durable);
   }
 
   @Test
   @Tag("gate")
-  void bothVersionsLeadInTurnWithCopies() throws IOException {
-    upgradeAndRollBack(1);
+  void bothVersionsLeadInTurnWithTheDefaults() throws IOException {
+    upgradeAndRollBack(Version.RELEASED, false);
   }
 
-  private void upgradeAndRollBack(int copies) throws IOException {
+  private void upgradeAndRollBack(Version release, boolean durable) throws IOException {
     try (RedisServers servers = RedisServers.open();
-        VersionedClients clients = new VersionedClients(servers, servers.group(2), copies > 0)) {
+        VersionedClients clients = new VersionedClients(servers, servers.group(2), durable)) {
       leadInTurn(
-          clients, copies, () -> failOver(clients, RedisNode::kill, RedisNode::startAsReplicaOf));
+          clients,
+          release,
+          () ->
+              failOver(
+                  clients,
+                  old -> Lag.crash(clients, old),
+                  (old, master) -> Lag.restart(clients.group(), old, master)));
+      assertHistory(clients.group(), 6);
     }
   }
 
   @Test
   void theReleaseContinuesTheHistoryAfterAHungMasterWasReplaced() throws IOException {
-    assumeTrue(Version.followsReadme(), "the clients have no preset");
     try (RedisServers servers = RedisServers.open();
         VersionedClients clients = new VersionedClients(servers, servers.group(2), false)) {
       LoadProcess present = clients.start(Version.PRESENT);
@@ -112,11 +122,12 @@ class ElectionUpgradeIT {
       try (VersionedClients clients = new VersionedClients(servers, pods, true)) {
         leadInTurn(
             clients,
-            1,
+            Version.RELEASED,
             () -> {
               failOver(clients, pods::delete, (old, master) -> pods.recreate(old));
               awaitRecorded(pods);
             });
+        assertHistory(clients.group(), 3);
       }
     }
   }
@@ -177,17 +188,18 @@ class ElectionUpgradeIT {
             });
   }
 
-  private static void leadInTurn(VersionedClients clients, int copies, Runnable failOver)
+  private static void leadInTurn(VersionedClients clients, Version release, Runnable failOver)
       throws IOException {
-    LoadProcess leader = clients.start(Version.RELEASED);
+    LoadProcess leader = clients.start(release);
     await()
         .pollInSameThread()
         .atMost(Waits.JVM_START)
         .until(leader::status, HEALTHY_LEADER::equals);
     String groupId = ElectionStage.record(clients.group().master()).groupId();
 
-    for (Version next : List.of(Version.PRESENT, Version.RELEASED, Version.PRESENT)) {
+    for (Version next : List.of(Version.PRESENT, release, Version.PRESENT)) {
       LoadProcess follower = startFollower(clients, leader, next);
+      awaitCopies(clients.group());
       failOver.run();
       awaitHealthy(leader, follower);
       ElectionRecord before = ElectionStage.record(clients.group().master());
@@ -201,35 +213,36 @@ class ElectionUpgradeIT {
       assertThat(after.groupId()).isEqualTo(groupId);
       assertThat(after.hasSameMaster(before)).as("%s continues %s", after, before).isTrue();
       assertThat(after.members()).isEqualTo(before.members());
-      assertThat(after.copies()).isEqualTo(copies);
+      assertThat(after.copies()).isEqualTo(1);
     }
     clients.stop(leader, 1);
     clients.checkWrites();
-    assertHistory(clients.group());
   }
 
-  /**
-   * The release has led the first and the third failover. If it keeps no history, it has only
-   * preserved the second's entry.
-   */
-  private static void assertHistory(RedisGroup group) {
+  /** The release's leader waits for an operator if a replica was never known to have caught up. */
+  private static void awaitCopies(RedisGroup group) {
+    await()
+        .untilAsserted(
+            () -> {
+              ElectionRecord record = ElectionStage.record(group.master());
+              assertThat(record.copies()).isEqualTo(1);
+              assertThat(record.group().nodes().level()).containsAll(Lag.replicaRunIds(group));
+            });
+  }
+
+  /** The release has led the first and the third failover. */
+  private static void assertHistory(RedisGroup group, int changes) {
     RedisNode master = group.master();
     if (!hasHistory(master)) {
       return;
     }
     ElectionRecord record = ElectionStage.record(master);
     MasterHistory history = history(master);
-    if (Version.releaseKeepsHistory()) {
-      assertThat(history.changes())
-          .hasSize(3)
-          .map(MasterHistory.Change::formerEpoch)
-          .containsExactly(history.knownEpoch(0), history.knownEpoch(1), history.knownEpoch(2));
-      assertThat(record.group().configEpoch()).isEqualTo(history.knownEpoch(3));
-      return;
-    }
-    assertThat(history.changes()).hasSize(1);
-    assertThat(history.changes().get(0).formerEpoch()).isGreaterThan(history.knownEpoch(0));
-    assertThat(record.group().configEpoch()).isGreaterThan(history.knownEpoch(1));
+    assertThat(history.changes())
+        .hasSize(changes)
+        .map(MasterHistory.Change::formerEpoch)
+        .isEqualTo(IntStream.range(0, changes).mapToObj(history::knownEpoch).toList());
+    assertThat(record.group().configEpoch()).isEqualTo(history.knownEpoch(changes));
   }
 
   /** The setting of Redis 6.2 is too short for a history. */

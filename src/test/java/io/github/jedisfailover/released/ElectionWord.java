@@ -32,7 +32,8 @@ record ElectionWord(String header, String body) {
    * <p>{@code host-names} is from bc0b7ca8; see {@link ReleasedHostNamesTest}. Its files also omit
    * {@code latency-tracking-info-percentiles}, which Redis 6.2 rejects. So do those of {@code
    * labels-and-pause}, which is from a1b9c219; see {@link ReleasedLabelsTest}. The same applies to
-   * {@code history}, which is from 53785e6f; see {@link ReleasedHistoryTest}.
+   * {@code history}, which is from 53785e6f; see {@link ReleasedHistoryTest}. {@code rewrite-proof}
+   * and {@code promotion} are from 0.10.0; see {@link ReleasedRewriteProofTest}.
    */
   static final Path FILES = Path.of("src/test/resources/released/election");
 

@@ -13,8 +13,7 @@ import java.util.function.DoubleSupplier;
 
 /**
  * An application without a voter that writes and reads until its standard input is closed, and then
- * prints the outcomes of its calls. It uses only the API of the first release, except for durable
- * writes, node election, presets and {@code retryWrites}.
+ * prints the outcomes of its calls. It also runs on the latest release.
  */
 public final class LoadMain {
   static final int WRITERS = 4;
@@ -24,61 +23,45 @@ public final class LoadMain {
    */
   static final String WRITES = "writes";
 
-  /** Starts the output line of each durable write that was acknowledged; the value follows. */
+  /** Starts the output line of each write that was acknowledged; the value follows. */
   static final String ACKNOWLEDGED = "acknowledged ";
 
-  /** Starts the output line of each durable write with an unknown outcome; the message follows. */
+  /** Starts the output line of each write with an unknown outcome; the message follows. */
   static final String UNKNOWN = "unknown ";
 
   /** Starts the output line that answers each byte on standard input. */
   static final String STATUS = "status ";
 
-  /** The system property that enables {@code retryWrites}. */
-  static final String RETRY_WRITES = "load.retryWrites";
-
-  /** The system property with the name of a preset, or an empty string for none. */
-  static final String PRESET = "load.preset";
-
   private LoadMain() {}
 
   /**
-   * @param args nodes, voters (lists with commas), the prefix of its values, and whether writes are
-   *     durable. An empty list of voters selects node election.
+   * @param args nodes, voters (lists with commas), the prefix of its values, whether it writes with
+   *     {@code durable()}, and an optional {@code name=value}. An empty list of voters selects node
+   *     election.
    */
   public static void main(String[] args) throws IOException {
     boolean durable = Boolean.parseBoolean(args[3]);
     LeaderGauge gauge = new LeaderGauge();
     RedisFailoverClient.Builder builder = RedisFailoverClient.builder().nodes(args[0].split(","));
-    String preset = System.getProperty(PRESET, "");
-    if (!preset.isEmpty()) {
-      builder.settings(Map.of("preset", preset));
+    if (!args[4].isEmpty()) {
+      String[] setting = args[4].split("=");
+      builder.settings(Map.of(setting[0], setting[1]));
     }
     if (args[1].isEmpty()) {
-      builder
-          .settings(preset.isEmpty() ? Map.of("election", "nodes", "downAfter", "5s") : Map.of())
-          .settings(Map.of("copies", durable ? "1" : "0"))
-          .startTimeout(Duration.ofMinutes(1))
-          .callTimeout(Duration.ofMinutes(1))
-          .metrics(gauge);
+      // A busy machine must not end a call, because the tests permit no failed call.
+      builder.startTimeout(Duration.ofMinutes(1)).callTimeout(Duration.ofMinutes(1)).metrics(gauge);
+      if (durable) {
+        builder.settings(Map.of("copies", "1"));
+      }
     } else {
       builder.monitor(MonitorConfig.builder().voters(args[1].split(",")).build());
-    }
-    if (Boolean.getBoolean(RETRY_WRITES)) {
-      builder.retryWrites(true);
     }
     try (RedisFailoverClient client = builder.build()) {
       Workload writes =
           Workload.start(
               "write",
               WRITERS,
-              (thread, turn) -> {
-                String value = args[2] + thread + ":" + turn;
-                if (durable) {
-                  writeDurably(client, value);
-                } else {
-                  client.rpush(WRITES, value);
-                }
-              });
+              (thread, turn) -> write(client, durable, args[2] + thread + ":" + turn));
       Workload reads = Workload.start("read", WRITERS, (thread, turn) -> client.llen(WRITES));
       try (writes;
           reads) {
@@ -91,9 +74,13 @@ public final class LoadMain {
     }
   }
 
-  private static void writeDurably(RedisFailoverClient client, String value) {
+  private static void write(RedisFailoverClient client, boolean durable, String value) {
     try {
-      client.durable().rpush(WRITES, value);
+      if (durable) {
+        client.durable().rpush(WRITES, value);
+      } else {
+        client.rpush(WRITES, value);
+      }
       System.out.println(ACKNOWLEDGED + value);
     } catch (OutcomeUnknownException e) {
       System.out.println(UNKNOWN + e.getMessage());

@@ -58,9 +58,9 @@ final class LoadProcess implements AutoCloseable {
     this.prefix = directory.getFileName() + ":" + version + ":";
     this.output = directory.resolve("load-" + version);
     List<String> command = ChildJvm.commandWith(version.classPath(), jvmOptions);
-    command.addAll(version.settings());
     command.addAll(List.of("-Xmx128m", LoadMain.class.getName()));
     command.addAll(List.of(list(nodes), list(voters), prefix, Boolean.toString(durable)));
+    command.add(version.setting(voters.length > 0));
     try {
       process =
           new ProcessBuilder(command)
@@ -97,14 +97,18 @@ final class LoadProcess implements AutoCloseable {
     }
   }
 
-  /** The values of the durable writes that were acknowledged. Call it after {@link #end}. */
+  /** The values of the writes that were acknowledged. Call it after {@link #end}. */
   List<String> acknowledged() throws IOException {
     return printed(LoadMain.ACKNOWLEDGED);
   }
 
-  /** The messages of the durable writes with an unknown outcome. Call it after {@link #end}. */
+  /** The messages of the writes with an unknown outcome. Call it after {@link #end}. */
   List<String> unknownOutcomes() throws IOException {
     return printed(LoadMain.UNKNOWN);
+  }
+
+  Version version() {
+    return version;
   }
 
   /** The prefix of every value that this client writes. */

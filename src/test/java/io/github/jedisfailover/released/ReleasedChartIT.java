@@ -5,6 +5,7 @@ import static io.github.jedisfailover.docs.Manifest.at;
 import io.github.jedisfailover.acceptance.samples.HelmChart;
 import io.github.jedisfailover.acceptance.samples.HelmChart.Release;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("deploy")
 class ReleasedChartIT {
+  private static final Path STORED_VALUES =
+      Path.of("src/test/resources/released/chart-defaults-2b4dfb3e.yaml");
   private static final String ALL_COMPONENTS =
       """
       auth: {password: change-me}
@@ -30,7 +33,19 @@ class ReleasedChartIT {
 
   @Test
   void resourcesAreKept(@TempDir Path scratch) throws IOException {
-    Release release = new HelmChart(scratch).render(ALL_COMPONENTS);
+    checkResources(new HelmChart(scratch));
+  }
+
+  /** {@code helm upgrade --reuse-values} replaces the defaults with those of the installation. */
+  @Test
+  void resourcesAreKeptWithTheStoredValuesOfARelease(@TempDir Path scratch) throws IOException {
+    HelmChart chart = new HelmChart(scratch);
+    chart.replaceDefaults(Files.readString(STORED_VALUES));
+    checkResources(chart);
+  }
+
+  private void checkResources(HelmChart chart) throws IOException {
+    Release release = chart.render(ALL_COMPONENTS);
     release.resources().forEach(this::addResource);
     addServers(release.servers());
     ReleasedList.of("chart-resources").check(facts);

@@ -45,7 +45,7 @@ final class ReleasedList {
               + "\nSomebody's program or file relies on it: bring it back, beside what is new. Take"
               + " a line out of "
               + file
-              + " by hand, and only if what it says was a wrong result that is corrected.");
+              + " by hand, and only if the changelog gives the upgrade step.");
     }
     Set<String> added = new TreeSet<>(facts.listed());
     added.removeAll(released);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ class ReleasedMarkerKeyIT {
               .until(
                   () -> {
                     client.del("absent");
-                    return (List<?>) stage.group().master().command("KEYS", "*");
+                    return Markers.in(Markers.DATABASE, stage.group().master(), "*");
                   },
                   found -> !found.isEmpty());
 

@@ -22,15 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Upgrades three voters from a release one by one and rolls them back, while clients of both
- * versions write and read. The master is killed once in each direction. Each test also runs with
- * {@code copies}, if the release has that setting. {@code .ci/rolling-upgrade} builds the release
- * and runs this class.
+ * Upgrades three voters from the latest release one by one and rolls them back, while clients of
+ * both versions write and read. The master is killed once in each direction, and once in between.
+ * No write of the current version may be lost. Each test also runs with {@code copies}. {@code
+ * .ci/rolling-upgrade} builds the release and runs this class.
+ *
+ * <p>The voters apply the default {@code copies} only while all of them have the current version. A
+ * preferred replica therefore lags only at the crash in between.
  */
 @Tag("upgrade")
 class RollingUpgradeIT {
-  private static final int KILLS = 2;
-  private static final int VOTER_RESTARTS = 6;
+  private static final int KILLS = 3;
 
   /** A line of monitor.nodes or monitor.copies in the released format. */
   private static final Pattern STORED_FACT =
@@ -48,7 +50,6 @@ class RollingUpgradeIT {
   }
 
   private void startVoters(Version version, int copies) {
-    assumeTrue(copies == 0 || Version.releaseSupports("copies"), "the release has no 'copies'");
     voters = new VersionedVoters(servers, group, version, copies);
   }
 
@@ -62,35 +63,38 @@ class RollingUpgradeIT {
     }
   }
 
-  @Test
-  void callsKeepTheirGuaranteesDuringUpgradeAndRollback() throws IOException {
-    upgradeAndRollBack(0);
+  @ParameterizedTest(name = "{0}, copies {1}")
+  @CsvSource({"RELEASED, 1", "RELEASED_WITHOUT_PRESET, 0", "RELEASED_WITHOUT_PRESET, 1"})
+  void callsKeepTheirGuaranteesDuringUpgradeAndRollback(Version release, int copies)
+      throws IOException {
+    upgradeAndRollBack(release, copies);
   }
 
   @Test
   @Tag("gate")
-  void callsKeepTheirGuaranteesDuringUpgradeAndRollbackWithCopies() throws IOException {
-    upgradeAndRollBack(1);
+  void callsKeepTheirGuaranteesDuringUpgradeAndRollbackWithTheDefaults() throws IOException {
+    upgradeAndRollBack(Version.RELEASED, 0);
   }
 
-  private void upgradeAndRollBack(int copies) throws IOException {
+  private void upgradeAndRollBack(Version release, int copies) throws IOException {
     startVoters(Version.RELEASED, copies);
     try (VersionedClients clients =
         new VersionedClients(servers, group, copies > 0, voters.addresses())) {
-      LoadProcess released = clients.start(Version.RELEASED);
+      LoadProcess released = clients.start(release);
       LoadProcess present = clients.start(Version.PRESENT);
       clients.awaitWrites();
       voters.replace(0, Version.PRESENT);
       replaceDuringAMasterCrash(clients, 1, Version.PRESENT);
       voters.replace(2, Version.PRESENT);
 
+      crashDuringLag(clients);
+
       voters.replace(2, Version.RELEASED);
       replaceDuringAMasterCrash(clients, 1, Version.RELEASED);
       voters.replace(0, Version.RELEASED);
       clients.awaitWrites();
 
-      // The release that added node election also corrected the client for restarted voters.
-      clients.stop(released, KILLS, Version.releaseSupports("election") ? 0 : VOTER_RESTARTS);
+      clients.stop(released, KILLS);
       clients.stop(present, KILLS);
       clients.checkWrites();
     }
@@ -136,12 +140,23 @@ class RollingUpgradeIT {
     assertThat(storedFacts(directory, "monitor.copies")).containsAll(attached);
   }
 
-  /** The process and replica lines of a file. Empty if the version does not write the file. */
+  /** The process and replica lines of a file. Empty if it does not exist. */
   private static List<String> storedFacts(Path directory, String name) throws IOException {
     Path file = directory.resolve(name);
     return Files.exists(file)
         ? Files.readAllLines(file).stream().filter(STORED_FACT.asMatchPredicate()).toList()
         : List.of();
+  }
+
+  private void crashDuringLag(VersionedClients clients) {
+    voters.awaitCopies();
+    RedisNode old = group.master();
+    Lag.crash(clients, old);
+    RedisNode master = group.awaitMasterOtherThan(old);
+    clients.awaitWrites();
+    Lag.restart(group, old, master);
+    group.awaitInSync(master);
+    voters.awaitAgreement();
   }
 
   /** One voter of each version is left, so the failover needs the votes of both. */

@@ -20,9 +20,6 @@ import java.util.function.Supplier;
 
 /** Runs clients of either version against one group, and checks the outcome of their calls. */
 final class VersionedClients implements AutoCloseable {
-  private static final String UNCONFIRMED_AT_RESTART =
-      "answered, but its copies may not count: most voters have not told yet what they count";
-
   private final RedisServers servers;
   private final Supplier<RedisGroup> group;
   private final boolean durable;
@@ -80,53 +77,37 @@ final class VersionedClients implements AutoCloseable {
    * Stops a client that ran through at most this number of master crashes, and checks its calls.
    */
   void stop(LoadProcess client, int crashes) throws IOException {
-    stop(client, crashes, 0);
-  }
-
-  /**
-   * A client of {@code e3196692} does not confirm the durable writes that are in flight when a
-   * restarted voter of either version has not heard from the others yet.
-   *
-   * @param restarts the number of voter restarts for a client of that release, and otherwise 0
-   */
-  void stop(LoadProcess client, int crashes, int restarts) throws IOException {
     List<LoadProcess.Calls> results = client.end();
     running.remove(client);
     List<String> messages = client.unknownOutcomes();
-    long atRestarts = messages.stream().filter(m -> m.endsWith(UNCONFIRMED_AT_RESTART)).count();
-    System.out.println("[rolling] " + client + ": " + atRestarts + " unknown at voter restarts");
-    assertThat(atRestarts)
-        .as("unknown outcomes at voter restarts among %s", messages)
-        .isLessThanOrEqualTo(restarts * LoadMain.WRITERS);
     assertThat(results).extracting(LoadProcess.Calls::kind).containsExactly("writes", "reads");
     for (LoadProcess.Calls calls : results) {
       System.out.println("[rolling] " + client + ": " + calls);
       assertThat(calls.failures()).as("failed calls").isEqualTo("[]");
       assertThat(calls.unknown())
           .as("unknown outcomes, which only writes in flight at a crash may have: %s", messages)
-          .isLessThanOrEqualTo(
-              calls.kind().equals("reads") ? 0 : crashes * LoadMain.WRITERS + atRestarts);
+          .isLessThanOrEqualTo(calls.kind().equals("reads") ? 0 : crashes * LoadMain.WRITERS);
     }
-    acknowledged.addAll(client.acknowledged());
+    // The release's default does not wait for a replica.
+    if (durable || client.version() == Version.PRESENT) {
+      acknowledged.addAll(client.acknowledged());
+    }
   }
 
   /**
-   * Checks that no write was applied twice, and that no durable write of a stopped client was lost.
+   * Checks that no write was applied twice, and that no acknowledged write of a stopped client was
+   * lost. The release's writes count only if they used {@code durable()}.
    */
   void checkWrites() {
     List<?> written = (List<?>) group().master().command("LRANGE", LoadMain.WRITES, "0", "-1");
     System.out.printf("[rolling] The master has %d writes%n", written.size());
     Set<?> distinct = new HashSet<>(written);
     assertThat(distinct).as("distinct writes").hasSameSizeAs(written);
-    if (Version.followsReadme()) {
-      assertThat(group().nodes()).as("markers").anyMatch(node -> node.calls("pexpireat") > 0);
-    }
-    if (durable) {
-      assertThat(acknowledged).as("acknowledged durable writes").isNotEmpty();
-      assertThat(acknowledged.stream().filter(value -> !distinct.contains(value)))
-          .as("acknowledged durable writes that were lost")
-          .isEmpty();
-    }
+    assertThat(group().nodes()).as("markers").anyMatch(node -> node.calls("pexpireat") > 0);
+    assertThat(acknowledged).as("acknowledged writes").isNotEmpty();
+    assertThat(acknowledged.stream().filter(value -> !distinct.contains(value)))
+        .as("acknowledged writes that were lost")
+        .isEmpty();
   }
 
   @Override

@@ -86,7 +86,9 @@ final class VersionedVoters implements AutoCloseable {
   }
 
   void end(int voter) {
-    running.get(voter).orElseThrow().end();
+    MonitorProcess process = running.get(voter).orElseThrow();
+    process.end();
+    System.out.println(transcript(process));
     running.set(voter, Optional.empty());
   }
 
@@ -143,7 +145,6 @@ final class VersionedVoters implements AutoCloseable {
    * each other as usable. Returns the epoch.
    */
   long awaitAgreement() {
-    RedisNode master = group.master();
     long replicas = group.replicas().size();
     List<NodeAddress> all =
         IntStream.range(0, 3)
@@ -151,11 +152,12 @@ final class VersionedVoters implements AutoCloseable {
             .mapToObj(addresses::get)
             .toList();
     AtomicLong epoch = new AtomicLong();
-    await("agreement on " + master)
+    await("agreement on the master")
         .atMost(PATIENCE)
         .ignoreExceptions()
         .untilAsserted(
             () -> {
+              RedisNode master = group.master(); // A stall of the machine can change it.
               Report first = report(all.get(0));
               assertThat(first)
                   .isEqualTo(
@@ -167,15 +169,33 @@ final class VersionedVoters implements AutoCloseable {
     return epoch.get();
   }
 
+  /** Waits until every voter applies {@code copies}, and knows that the replicas have caught up. */
+  void awaitCopies() {
+    for (NodeAddress voter : addresses) {
+      await("copies of " + voter)
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(port(voter).sentinel("COPIES", NAME).toString())
+                      .startsWith("[1, ")
+                      .contains(Lag.replicaRunIds(group)));
+    }
+  }
+
   private String transcript() {
     return running.stream()
         .flatMap(Optional::stream)
-        .map(r -> r.address() + ":\n" + String.join("\n", r.lines()))
+        .map(VersionedVoters::transcript)
         .collect(Collectors.joining("\n"));
+  }
+
+  private static String transcript(MonitorProcess voter) {
+    return voter.address() + ":\n" + String.join("\n", voter.lines());
   }
 
   @Override
   public void close() {
     running.forEach(r -> r.ifPresent(MonitorProcess::close));
+    System.out.println(transcript());
   }
 }

@@ -17,8 +17,8 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /** Queries a monitor as a Sentinel client does. */
 final class VoterPort {
-  static final String BUSY = "ERR the monitor is busy";
-  static final int ATTEMPTS = 60;
+  private static final String BUSY = "ERR the monitor is busy";
+  private static final int ATTEMPTS = 60;
 
   private final HostAndPort address;
   private final JedisClientConfig login;

@@ -1,10 +1,11 @@
 /**
- * Tests backward compatibility. Programs, configuration files, dashboards and scripts keep working,
- * stored files stay readable, and voters of consecutive versions work together. Names are compared
- * with committed lists. Files and messages are compared with those that a release wrote.
+ * Tests backward compatibility. Programs that follow the manual of the latest release keep working,
+ * a rolling upgrade from that release works in both directions, and the stored files of every
+ * release stay readable.
  *
- * <p><b>Why</b> lists instead of a comparison with an older jar: each change that users can see
- * appears as one line in the diff, and nothing has to be downloaded.
+ * <p>The latest release comes from its commit, so a new release needs no copies. Stored files are
+ * committed fixtures. The names of settings, metrics and flags are committed lists, so that each
+ * change that users can see appears as one line in the diff.
  *
  * <p>To record new names, run {@code mvn test -Dtest='Released*' -Dreleased.add=true}. It never
  * removes a line.

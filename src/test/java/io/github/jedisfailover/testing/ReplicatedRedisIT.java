@@ -2,11 +2,13 @@ package io.github.jedisfailover.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.testkit.Await;
 import io.github.jedisfailover.testing.junit.WithReplicatedRedis;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -42,10 +44,28 @@ class ReplicatedRedisIT {
   }
 
   @Test
+  void healingRestoresAMasterAndAReplicaThatWereKilledTogether() {
+    await("the voters apply the default copies")
+        .until(() -> redis.monitors().stream().allMatch(voter -> copies(voter).equals(1L)));
+    client.set("k", "kept");
+    redis.awaitAllWell();
+    redis.replicas().get(0).kill();
+    redis.killMaster();
+
+    redis.heal();
+
+    assertThat(redis.replicas()).hasSize(2);
+    assertThat(client.getDel("k")).isEqualTo("kept");
+  }
+
+  private Object copies(LocalVoter voter) {
+    return ((List<?>) voter.ask("COPIES", redis.masterName())).get(0);
+  }
+
+  @Test
   void aFrozenMasterIsReplaced() {
     RedisNode old = redis.freezeMaster();
     assertThat(old.isFrozen()).isTrue();
-    // Not before: a write that a frozen master has been sent ends with an unknown outcome.
     assertThat(redis.awaitMasterOtherThan(old)).isNotEqualTo(old);
     assertThat(client.set("k", "v")).isEqualTo("OK");
   }

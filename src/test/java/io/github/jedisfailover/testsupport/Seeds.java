@@ -37,11 +37,8 @@ public final class Seeds {
           "simulation.scene",
           "fuzz.clients",
           "chaos.durability",
-          "chaos.preset",
-          "chaos.retryWrites",
           "chaos.seed",
           "chaos.server",
-          "chaos.unreachableAfter",
           "model.ioThreads");
 
   /** The values of {@code seeds.tier}. */

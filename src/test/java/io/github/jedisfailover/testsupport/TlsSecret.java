@@ -2,7 +2,7 @@ package io.github.jedisfailover.testsupport;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.program.sentinel.tls.OpenSsl;
 import java.io.IOException;
@@ -77,7 +77,7 @@ public record TlsSecret(Path directory) {
 
   /** Returns the connection settings that the library makes of these TLS settings. */
   public static JedisClientConfig config(Map<String, Object> stores) {
-    NamedSettings settings = new NamedSettings(FailoverConfig.builder());
+    NamedSettings settings = new NamedSettings(new ClientDraft());
     settings.add(Map.of("nodes", "localhost:1", "tls", "true"));
     stores.forEach((name, value) -> settings.add(Map.of(name, value.toString())));
     return settings.build().clientConfig();

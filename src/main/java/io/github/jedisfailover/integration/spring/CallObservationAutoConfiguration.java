@@ -9,8 +9,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 
 /**
- * Adds an observation for each call. The property and the preset are no conditions, because a
- * customizer can select the preset, and AOT would fix them at build time.
+ * Adds an observation for each call. The property is not a condition, because AOT would fix its
+ * value at build time.
  */
 @NullMarked
 @AutoConfiguration

@@ -46,8 +46,9 @@ public interface JedisFailoverConnectionDetails extends ConnectionDetails {
    * Returns the election mode. It is ignored if there are {@link #sentinels()} or {@link
    * #monitors()}.
    *
-   * @return the mode; empty by default, so that {@code jedis-failover.election} or {@code
-   *     jedis-failover.preset} applies
+   * @return the mode; empty by default, so that the properties decide. They select node election if
+   *     they have {@code jedis-failover.nodes} or {@code uri} and no other mode, and otherwise
+   *     static nodes
    */
   default Optional<ElectionMode> election() {
     return Optional.empty();

@@ -19,7 +19,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * The settings of the library under their own names; what is not set has the default of the
- * library, so that a preset can change it. A name that does not exist is refused.
+ * library. A name that does not exist is refused.
  *
  * <p>The annotation binds nothing here: it has Actuator show the settings, with their values
  * masked.

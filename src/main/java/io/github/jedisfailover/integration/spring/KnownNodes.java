@@ -1,7 +1,8 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.net.InetAddress;
@@ -30,8 +31,7 @@ record KnownNodes(List<HostAndPort> addresses) {
 
   /** Returns the nodes that the settings name. */
   static KnownNodes in(Map<String, Object> settings) {
-    FailoverConfig config =
-        ServiceSettings.parse(settings, "nodes|addressMap", FailoverConfig.builder());
+    ResolvedConfig config = ServiceSettings.parse(settings, "nodes|addressMap", new ClientDraft());
     return of(config.nodes().stream(), config.clientConfig());
   }
 

@@ -37,6 +37,9 @@ final class PropertiesForEditors {
           Map.entry("tls", "; spring.data.redis.ssl also enables TLS."),
           Map.entry("protocol", ". Spring Data expects RESP2."));
 
+  /** Editors would mark {@code off} as an invalid duration without a hint. */
+  private static final List<String> DURATIONS_WITH_OFF = List.of("unreachableAfter", "hungAfter");
+
   private PropertiesForEditors() {}
 
   /**
@@ -70,8 +73,11 @@ final class PropertiesForEditors {
       String name = PropertyNames.property(setting.name());
       groups.add(name.substring(0, name.lastIndexOf('.')));
       properties.add(property(name, type(setting), about(setting), byDefault(setting)));
-      if (!setting.choices().isEmpty()) {
-        hints.add(hint(name, setting.choices()));
+      if (DURATIONS_WITH_OFF.contains(setting.name())) {
+        hints.add(hint(name, Map.of("off", ""), true));
+      } else if (!setting.choices().isEmpty()) {
+        // A read policy may continue after the listed keywords.
+        hints.add(hint(name, setting.choices(), "readFrom".equals(setting.name())));
       }
     }
     for (SpringOnlyProperty own : SpringOnlyProperty.values()) {
@@ -82,7 +88,7 @@ final class PropertiesForEditors {
               own.description(),
               own.byDefault()));
     }
-    hints.add(hint(CompatibilitySetting.PROPERTY, CompatibilitySetting.choices()));
+    hints.add(hint(CompatibilitySetting.PROPERTY, CompatibilitySetting.choices(), false));
     properties.add(
         property(
             "management.health.jedis-failover.enabled",
@@ -140,8 +146,8 @@ final class PropertiesForEditors {
     return setting.type() == Boolean.class ? Boolean.valueOf(text) : text;
   }
 
-  /** A read policy may continue after the listed keywords, so its hint allows any value. */
-  private static Map<String, Object> hint(String name, Map<String, String> choices) {
+  private static Map<String, Object> hint(
+      String name, Map<String, String> choices, boolean allowsOthers) {
     List<Map<String, String>> values = new ArrayList<>();
     choices.forEach(
         (value, text) ->
@@ -149,7 +155,7 @@ final class PropertiesForEditors {
                 text.isEmpty()
                     ? Map.of("value", value)
                     : Map.of("value", value, "description", text)));
-    return name.equals("jedis-failover.read-from")
+    return allowsOthers
         ? Map.of("name", name, "values", values, "providers", List.of(Map.of("name", "any")))
         : Map.of("name", name, "values", values);
   }

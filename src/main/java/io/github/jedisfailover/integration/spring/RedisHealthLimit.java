@@ -1,9 +1,9 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
 import io.github.jedisfailover.internal.base.jedis.ExpectedMember;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,8 +106,7 @@ final class RedisHealthLimit implements EarlyPostProcessor {
     JedisFailoverProperties properties =
         beans.getBeanProvider(JedisFailoverProperties.class).getIfUnique();
     return properties != null
-        && ServiceSettings.parse(
-                properties.values().all(), "startTimeout", FailoverConfig.builder())
+        && ServiceSettings.parse(properties.values().all(), "startTimeout", new ClientDraft())
             .startTimeout()
             .isZero();
   }

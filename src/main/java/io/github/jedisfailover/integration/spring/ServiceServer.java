@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,11 +56,11 @@ record ServiceServer(
   }
 
   private boolean replicates() {
-    FailoverConfig config =
+    ResolvedConfig config =
         ServiceSettings.parse(
             settings,
             ServiceSettings.CREDENTIALS_AND_TLS + "|socketTimeout|connectionTimeout",
-            FailoverConfig.builder().clientConfig(connections));
+            new ClientDraft().clientConfig(connections));
     try (Jedis server = new Jedis(address, config.clientConfig())) {
       return server
           .info("replication")

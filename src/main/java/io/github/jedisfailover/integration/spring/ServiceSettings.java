@@ -1,7 +1,8 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.settings.SettingMap;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.LinkedHashMap;
@@ -37,8 +38,7 @@ final class ServiceSettings {
   }
 
   /** Applies the settings whose names match, without starting a client. */
-  static FailoverConfig parse(
-      Map<String, Object> settings, String names, FailoverConfig.Builder defaults) {
+  static ResolvedConfig parse(Map<String, Object> settings, String names, ClientDraft defaults) {
     Map<String, Object> selected = new LinkedHashMap<>(settings);
     selected.keySet().removeIf(name -> !name.matches(names));
     NamedSettings named = new NamedSettings(defaults);

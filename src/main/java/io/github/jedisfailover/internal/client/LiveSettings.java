@@ -1,17 +1,18 @@
 package io.github.jedisfailover.internal.client;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.ClientSettings;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
-import java.util.Map;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
+import io.github.jedisfailover.internal.base.settings.TypedSetting;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +31,11 @@ public final class LiveSettings {
   private final ReentrantLock lock = new ReentrantLock();
   private final EventDispatcher events;
   private final MonotonicClock clock;
-  private volatile FailoverConfig config;
-  private volatile Consumer<FailoverConfig> applier = changed -> {};
-  private volatile Consumer<FailoverConfig> check = changed -> {};
+  private volatile ResolvedConfig config;
+  private volatile Consumer<ResolvedConfig> applier = changed -> {};
+  private volatile Consumer<ResolvedConfig> check = changed -> {};
 
-  LiveSettings(FailoverConfig config, EventDispatcher events, MonotonicClock clock) {
+  LiveSettings(ResolvedConfig config, EventDispatcher events, MonotonicClock clock) {
     this.config = config;
     this.events = events;
     this.clock = clock;
@@ -43,16 +44,16 @@ public final class LiveSettings {
   /**
    * @param applier applies a changed configuration; one thread at a time calls it
    */
-  void takenBy(Consumer<FailoverConfig> applier) {
+  void takenBy(Consumer<ResolvedConfig> applier) {
     this.applier = applier;
   }
 
   /** Sets a check that rejects a change by throwing an exception. */
-  void checkedBy(Consumer<FailoverConfig> check) {
+  void checkedBy(Consumer<ResolvedConfig> check) {
     this.check = check;
   }
 
-  public FailoverConfig config() {
+  public ResolvedConfig config() {
     return config;
   }
 
@@ -61,7 +62,11 @@ public final class LiveSettings {
   }
 
   public void readFrom(ReadFrom policy) {
-    change("readFrom", FailoverConfig::readFrom, b -> b.readFrom(policy));
+    set(ClientSettings.READ_FROM, policy);
+  }
+
+  public <T> void set(TypedSetting<T> setting, T value) {
+    change(setting.name(), now -> now.get(setting), draft -> draft.set(setting, value));
   }
 
   RetryPolicy retry() {
@@ -74,13 +79,11 @@ public final class LiveSettings {
    * @param value extracts the setting's value for the log and the event
    */
   public void change(
-      String setting,
-      Function<FailoverConfig, Object> value,
-      UnaryOperator<FailoverConfig.Builder> change) {
+      String setting, Function<ResolvedConfig, Object> value, Consumer<ClientDraft> change) {
     lock.lock();
     try {
-      FailoverConfig before = config;
-      FailoverConfig after = change.apply(before.toBuilder()).build();
+      ResolvedConfig before = config;
+      ResolvedConfig after = before.with(change);
       String oldValue = String.valueOf(value.apply(before));
       String newValue = String.valueOf(value.apply(after));
       check.accept(after);
@@ -103,14 +106,7 @@ public final class LiveSettings {
    *     the value is invalid
    */
   public void change(String name, String value) {
-    change(
-        name,
-        NamedSettings.live(name)::in,
-        config -> {
-          NamedSettings named = new NamedSettings(config);
-          named.add(Map.of(name, value));
-          return named.build().toBuilder();
-        });
+    change(name, NamedSettings.live(name)::in, draft -> NamedSettings.change(draft, name, value));
   }
 
   /** Returns the given connection settings with the current timeouts. */

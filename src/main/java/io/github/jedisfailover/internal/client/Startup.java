@@ -1,12 +1,13 @@
 package io.github.jedisfailover.internal.client;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.startup.RunningTime;
 import io.github.jedisfailover.internal.base.startup.StartingThreads;
 import io.github.jedisfailover.internal.base.text.GroupName;
@@ -16,6 +17,9 @@ import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.election.ElectionSource;
+import io.github.jedisfailover.internal.discovery.embedded.EmbeddedSource;
+import io.github.jedisfailover.internal.discovery.startup.OffsetAccessCheck;
 import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
 import io.github.jedisfailover.internal.discovery.startup.StartupDiagnosis;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -24,6 +28,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +58,10 @@ final class Startup {
   /** Shorter delays also occur in a JVM that has enough CPU. */
   private static final long STARVED_MILLIS = 1_000;
 
-  private final FailoverConfig config;
+  private static final String LONE_MASTER =
+      " The only master that answers may have replaced a node, while the other nodes have the data.";
+
+  private final ResolvedConfig config;
   private final JedisClientConfig connections;
   private final TopologySource source;
   private final TopologyHub hub;
@@ -63,7 +71,7 @@ final class Startup {
 
   /** Must precede the start of the source. */
   Startup(
-      FailoverConfig config,
+      ResolvedConfig config,
       JedisClientConfig connections,
       TopologySource source,
       TopologyHub hub,
@@ -82,13 +90,12 @@ final class Startup {
    * Returns at once if {@code startTimeout} is zero. Time in which the client needs CPU does not
    * count, because it says nothing about the servers.
    *
-   * @param spentMillis how much of {@code startTimeout} has been used already
    * @param onLogin runs if the master has accepted the login
    * @return the rest of {@code startTimeout}
    */
-  Duration await(long spentMillis, CallWatch calls, Runnable onLogin) {
+  Duration await(CallWatch calls, Runnable onLogin) {
     boolean fixedPassword = LoginFailures.hasFixedPassword(connections);
-    long deadline = config.startTimeout().toMillis() - spentMillis;
+    long deadline = config.startTimeout().toMillis();
     if (!config.startTimeout().isZero()) {
       NodeAddress master = master(deadline);
       if (fixedPassword || connections.getDatabase() != 0) {
@@ -96,6 +103,9 @@ final class Startup {
           time.countInFull();
           master = master(deadline);
         }
+      }
+      if (needsOffsets()) {
+        requireOffsetAccess(deadline);
       }
       if (fixedPassword && !missingNodes().isEmpty()) {
         threads.startSoon("startup", this::warnOfSentinel);
@@ -139,6 +149,36 @@ final class Startup {
     return true;
   }
 
+  /** Whether writes wait for replicas, and a promotion by our monitors relies on that. */
+  private boolean needsOffsets() {
+    if (source instanceof ElectionSource) {
+      return config.durability() != Durability.ASYNC;
+    }
+    return config.durability() == Durability.REPLICATED
+        && (source instanceof EmbeddedSource
+            || source instanceof BuiltInSource builtIn && builtIn.monitors().embedded());
+  }
+
+  /**
+   * A rejected login is retried, because a job may be creating the user on one node after another.
+   */
+  private void requireOffsetAccess(long deadline) {
+    Optional<OffsetAccessCheck.Denial> denial;
+    long pause;
+    do {
+      denial =
+          new OffsetAccessCheck(connections, LoginFailures::isRejection)
+              .run(hub.current(), config.nodes(), threads);
+      time.countInFull();
+      pause = Math.min(LOGIN_RETRY_MILLIS, deadline - time.millis());
+    } while (denial.filter(OffsetAccessCheck.Denial::ofLogin).isPresent()
+        && pause > 0
+        && DaemonThreads.pause(pause));
+    if (denial.isPresent()) {
+      throw failed(denial.get().message(), denial.get().error());
+    }
+  }
+
   /**
    * Returns nothing if enough nodes respond, because the topology may have other names for them.
    */
@@ -178,7 +218,7 @@ final class Startup {
   }
 
   private StartupChecks checks() {
-    return new StartupChecks(config, source, LoginFailures::isLastingAtStartup);
+    return new StartupChecks(config.group(), source, LoginFailures::isLastingAtStartup);
   }
 
   private NodeAddress master(long deadline) {
@@ -225,7 +265,7 @@ final class Startup {
   private String explain(StartupDiagnosis diagnosis, long deadline) {
     String servers =
         diagnosis.message(config.startTimeout().toMillis())
-            + (diagnosis.hasUsableNode() ? obstacles() : "");
+            + (diagnosis.hasUsableNode() ? obstacles(diagnosis) : "");
     if (diagnosis.isPermanent() || time.lostMillis() < Math.max(STARVED_MILLIS, time.millis())) {
       return servers;
     }
@@ -241,12 +281,13 @@ final class Startup {
   }
 
   /** With node election, healthy nodes may lack the state that a leader needs. */
-  private String obstacles() {
+  private String obstacles(StartupDiagnosis diagnosis) {
     Opinions opinions = Opinions.of(source);
     return opinions.electedByNodes()
-        ? opinions.outlook().obstacles().stream()
-            .map(o -> " " + o + ".")
-            .collect(Collectors.joining())
+        ? (diagnosis.hasLoneMaster() ? LONE_MASTER : "")
+            + opinions.outlook().obstacles().stream()
+                .map(o -> " " + o + ".")
+                .collect(Collectors.joining())
         : "";
   }
 

@@ -1,13 +1,16 @@
 package io.github.jedisfailover.internal.discovery;
 
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.replication.Acknowledgers;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
@@ -35,10 +38,10 @@ public interface BuiltInSource extends TopologySource {
   }
 
   /**
-   * The addresses, as the master lists them, whose acknowledgements the monitors do not count. It
-   * is called for each replicated write. Thread-safe, and does no I/O.
+   * The replicas whose acknowledgements voters do not count for {@link #writePromise()}. It is
+   * called for each replicated write. Thread-safe, and does no I/O.
    */
-  default Set<String> streamReaders() {
+  default Set<NodeAddress> uncountedReplicas() {
     return Set.of();
   }
 
@@ -50,24 +53,33 @@ public interface BuiltInSource extends TopologySource {
     return Map.of();
   }
 
-  /** It does no I/O. */
-  default LeaseDenial leaseDenial() {
-    return LeaseDenial.NONE;
+  /**
+   * The replicas that must have a write, if node election decides that. Otherwise the result is
+   * empty, and {@link #writePromise()} and {@link #lease()} apply. It is called before and after
+   * each replicated write. Thread-safe, and does no I/O.
+   */
+  default Optional<Acknowledgers> acknowledgers() {
+    return Optional.empty();
   }
 
   /**
-   * Why no lease is granted until an operator acts.
-   *
-   * @param text empty if nothing denies the lease
-   * @param lacksPermission whether one of the causes is a missing ACL permission
+   * Has voters apply their default {@code copies} whenever the condition holds. Call it once, after
+   * {@link #start}. The condition is thread-safe and never blocks.
    */
-  record LeaseDenial(String text, boolean lacksPermission) {
-    public static final LeaseDenial NONE = new LeaseDenial("", false);
-  }
+  default void requestCopiesWhile(BooleanSupplier condition) {}
 
   /** Why node election may not replace a failed master even without obstacles; otherwise empty. */
   default String failoverDoubt() {
     return "This client takes no part in node election. List at least three servers in 'nodes'";
+  }
+
+  /**
+   * The {@code downAfter} of node election's leader, or empty if that is unknown. It is empty for
+   * voters and Sentinels, whose count of a stall can begin before this client's last reply. This
+   * method is thread-safe, and does no I/O.
+   */
+  default OptionalLong downAfterMillis() {
+    return OptionalLong.empty();
   }
 
   /** Whether the source may report a master's failure only together with its successor. */

@@ -78,13 +78,16 @@ class CacheBarrierIT {
               client.incr("visits");
               assertThat(isHit(client, () -> client.get("k"))).isTrue();
             }
-            assertThat(commands() - before).isLessThan(50); // The test and the replicas send a few.
+            // Each write is INCR and its offset query. The test and the replicas send a few more.
+            assertThat(commands() - before).isLessThan(20 * 2 + 20 + 10);
           });
     }
   }
 
+  /** Counts all commands except the update of the marker key, which belongs to a write. */
   private long commands() {
-    return Long.parseLong(stage.master.info("stats").get("total_commands_processed"));
+    return Long.parseLong(stage.master.info("stats").get("total_commands_processed"))
+        - 3 * stage.master.calls("pexpireat"); // Its script also counts as EVAL and SELECT.
   }
 
   @Test

@@ -59,6 +59,9 @@ class CacheMemoryIT {
             .cacheConfig(CacheConfig.builder().maxSize(Integer.MAX_VALUE).build())
             .cacheLimits(CacheLimits.DEFAULT.withMaxBytes(MAX_BYTES))
             .build()) {
+      // The first large value allocates the client's filter of large keys, which is not the
+      // cache's.
+      client.set("large", "x".repeat(100_000));
       read(client, 0, List.of(10));
       assertThat(client.getCache().flush()).isNotNegative(); // This loads the classes.
       long baseline = usedHeap();

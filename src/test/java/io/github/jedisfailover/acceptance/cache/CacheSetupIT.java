@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
@@ -134,6 +135,31 @@ class CacheSetupIT {
   }
 
   @Test
+  void aJedisFailoverPoolUsesTheCache() {
+    try (JedisFailoverPool pool =
+            enable(JedisFailoverPool.builder())
+                .nodes(GROUP.group().addresses())
+                .staticNodes()
+                .readFrom(ReadFrom.REPLICA_PREFERRED)
+                .build();
+        Jedis jedis = pool.getResource()) {
+      jedis.set("k", "v");
+      eventually(
+          () -> {
+            long before = getsAtAllNodes();
+            assertThat(jedis.get("k")).isEqualTo("v");
+            assertThat(getsAtAllNodes()).isEqualTo(before);
+          });
+      jedis.set("k", "w");
+      assertThat(jedis.get("k")).isEqualTo("w");
+    }
+  }
+
+  private static long getsAtAllNodes() {
+    return GROUP.group().nodes().stream().mapToLong(node -> node.calls("get")).sum();
+  }
+
+  @Test
   void unsupportedSettingsAndOperationsAreRejected() {
     assertThatThrownBy(
             () ->
@@ -146,13 +172,6 @@ class CacheSetupIT {
         .hasMessageStartingWith("cacheConfig.cacheClass is not supported, because");
     assertThatThrownBy(() -> builder().cacheLimits(RELAXED).build())
         .hasMessageContaining("cacheConfig(..) called, when a limit of the cache is set");
-    assertThatThrownBy(
-            () ->
-                enable(JedisFailoverPool.builder())
-                    .nodes(GROUP.group().addresses())
-                    .staticNodes()
-                    .build())
-        .hasMessageStartingWith("cache.enabled must be false for a JedisFailoverPool");
     try (LogLines log = LogLines.from(Level.WARN);
         RedisFailoverClient client = enable(builder()).readFrom(ReadFrom.MASTER).build()) {
       assertThat(log.with("only views with another read policy use the cache")).hasSize(1);

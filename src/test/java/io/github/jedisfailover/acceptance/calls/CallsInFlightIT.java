@@ -37,7 +37,7 @@ class CallsInFlightIT {
           .source(source)
           .clientConfig(FaultStage.CONNECTIONS)
           .callTimeout(Waits.NEVER_EXPIRES)
-          .settings(Map.of("sharedConnections", "all", "cache.enabled", true))
+          .settings(Map.of("cache.enabled", true))
           .build();
   private ClientAccess.Calls calls = ClientAccess.of(client).orElseThrow().callsInFlight();
 

@@ -23,7 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** An interrupt closes the socket on which a virtual thread waits, and affects nothing else. */
@@ -89,6 +91,12 @@ class CancelledCallsIT {
   @ValueSource(strings = {"command", "blocking", "pipeline", "transaction"})
   void aCancelledWriteHasAnUnknownOutcomeAndCostsOneConnection(String kind) throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
+      // This creates the marker key. PING is not multiplexed, so the pipeline opens no shared
+      // connection, and the next write uses the pool.
+      try (AbstractPipeline pipeline = redis.pipelined()) {
+        pipeline.incr("n");
+        pipeline.sendCommand(new CommandArguments(Command.PING));
+      }
       FaultStage.warmUp(redis, 4);
       List<String> before = FaultStage.warmConnections(stage.master);
       stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -54,9 +55,12 @@ class DeadlineIT {
     }
   }
 
-  /** Validating an idle connection and the handshake of the next one each cost a socket timeout. */
+  /**
+   * Validating an idle connection and the handshake of the next one each cost a socket timeout. The
+   * pool is small, so that some calls also wait for it first.
+   */
   @ParameterizedTest
-  @ValueSource(strings = {"off", "on"})
+  @ValueSource(strings = {"off", "all"})
   @Tag("alone") // It asserts elapsed time.
   void connectingCountsTowardTheDeadline(String shared) throws Exception {
     Map<String, Object> settings =
@@ -87,7 +91,11 @@ class DeadlineIT {
               () -> redis.durable().incr("a"),
               () -> redis.transact(t -> t.incr("a")),
               () -> redis.scanIteration(10, "*").nextBatch(),
-              pool::getResource);
+              () -> {
+                try (Jedis jedis = pool.getResource()) {
+                  jedis.get("a");
+                }
+              });
       for (Future<Throwable> call :
           Stream.concat(calls.stream(), calls.stream())
               .map(call -> stage.callers.submit(() -> catchThrowable(call::run)))

@@ -17,7 +17,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -40,10 +39,7 @@ class FailFastLargeValuesIT {
 
   private RedisFailoverClient client() {
     return stage.client(
-        builder ->
-            builder
-                .clientConfig(DefaultJedisClientConfig.builder().build())
-                .settings(Map.of("preset", "recommended")));
+        builder -> builder.clientConfig(DefaultJedisClientConfig.builder().build()));
   }
 
   @ParameterizedTest

@@ -85,8 +85,7 @@ class FailFastViewsIT {
                   .isInstanceOf(MasterUnavailableException.class);
             }
           });
-      stage.one.promote();
-      stage.source.say(stage.one, stage.two);
+      stage.switchToOne();
       assertThat(eager.incr("n")).isPositive();
     }
   }
@@ -104,7 +103,10 @@ class FailFastViewsIT {
       stage.master.freeze();
       List<Future<Throwable>> calls =
           Stream.<Runnable>of(
-                  () -> eager.incr("n"), () -> eager.get("n"), pipeline::sync, eager::multi)
+                  () -> eager.incr("n"),
+                  () -> eager.get("n"),
+                  pipeline::sync,
+                  () -> eager.transact(t -> t.incr("n")))
               .map(call -> stage.callers.submit(() -> catchThrowable(call::run)))
               .toList();
       assertThat(calls)
@@ -121,8 +123,7 @@ class FailFastViewsIT {
   @Test
   void aFailFastCallLeavesTheQueueOfASharedConnection() throws Exception {
     stage.source.say(stage.master);
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.settings(Map.of("pool.maxTotal", 1, "sharedConnections", "on")))) {
+    try (RedisFailoverClient redis = stage.client(b -> b.settings(Map.of("sharedWriteLimit", 1)))) {
       stage.warmUpTrusted(redis, 1);
       await()
           .during(Duration.ofSeconds(1))

@@ -83,7 +83,7 @@ class MethodFamiliesIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void whatWritesGoesToTheMasterAndWhatReadsToAReplica(SharedConnections sharing) {
     try (RedisFailoverClient redis =
         stage.client(b -> b.consistency(Consistency.EVENTUAL).sharedConnections(sharing))) {
@@ -112,7 +112,7 @@ class MethodFamiliesIT {
       Response<Long> size = pipeline.dbSize();
       Response<List<String>> time = pipeline.time();
       pipeline.sync();
-      assertThat(size.get()).isEqualTo(1);
+      assertThat(size.get()).isOne();
       assertThat(time.get()).hasSize(2);
       stage.master.kill();
       pipeline.set("k", "w");
@@ -121,7 +121,7 @@ class MethodFamiliesIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void eachWaitsForTheNextMasterAndGoesOn(SharedConnections sharing) throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(sharing))) {
       FAMILIES.forEach(family -> family.write().accept(redis));

@@ -171,7 +171,7 @@ class MethodFamiliesTest {
     return lines().stream()
         .flatMap(line -> words(line).stream())
         .filter(word -> word.matches("[A-Z]\\w+(Test|IT)"))
-        .collect(Collectors.toCollection(TreeSet::new));
+        .collect(Collectors.toSet());
   }
 
   private static Set<String> testClasses() {

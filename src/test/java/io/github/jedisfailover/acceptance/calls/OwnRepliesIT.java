@@ -48,6 +48,10 @@ class OwnRepliesIT {
     stage.close();
   }
 
+  private RedisFailoverClient client() {
+    return stage.client(b -> b.settings(Map.of("protocol", "resp3")));
+  }
+
   private RedisFailoverClient client(String sharing) {
     return stage.client(b -> b.settings(Map.of("protocol", "resp3", "sharedConnections", sharing)));
   }
@@ -86,7 +90,7 @@ class OwnRepliesIT {
 
   @Test
   void aPipelineKeepsItsOrder() {
-    try (RedisFailoverClient redis = client("off");
+    try (RedisFailoverClient redis = client();
         AbstractPipeline pipeline = redis.pipelined()) {
       keepsOrder(pipeline);
     }
@@ -104,7 +108,7 @@ class OwnRepliesIT {
 
   @Test
   void aTransactionKeepsItsOrder() {
-    try (RedisFailoverClient redis = client("off")) {
+    try (RedisFailoverClient redis = client()) {
       for (String script : FAILING) {
         try (AbstractTransaction transaction = redis.multi()) {
           Response<Object> failed = transaction.eval(script);
@@ -148,7 +152,7 @@ class OwnRepliesIT {
   @Test
   @NeedsRedis7("big numbers in scripts")
   void aMalformedNumberIsReturnedAsText() {
-    try (RedisFailoverClient redis = client("off")) {
+    try (RedisFailoverClient redis = client()) {
       assertThat(redis.eval("return {{big_number='many'}, 1}")).isEqualTo(List.of("many", 1L));
     }
   }

@@ -26,7 +26,7 @@ class PausedClientIT {
   private static final int SOCKET_TIMEOUT_MILLIS = 1_500;
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void noAnsweredWriteFails(SharedConnections shared) throws Exception {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode master = servers.start();

@@ -74,10 +74,10 @@ class PendingSubscriptionIT {
   @Test
   void aConnectionThatArrivesTooLateIsNotSubscribed() throws Exception {
     Future<?> call;
-    try (AbstractTransaction holder = client.multi()) {
+    try (AbstractTransaction holder = FaultStage.holdConnection(client)) {
       call = waiting(() -> client.subscribe(listener, "a"));
       listener.unsubscribe();
-      holder.discard();
+      holder.unwatch();
     }
     Waits.resultOf(call);
     assertThat(events).containsExactly("+a", "-a");

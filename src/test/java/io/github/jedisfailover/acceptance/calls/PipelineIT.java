@@ -12,12 +12,13 @@ import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,8 +145,30 @@ class PipelineIT {
   }
 
   @Test
-  void aFrozenMasterLeavesWritesUnknownAndNothingIsRepeated() throws Exception {
+  @NeedsRedis7("PEXPIRETIME")
+  void writesToAFrozenMasterAreAppliedOnceAtTheNextOne() {
     try (RedisFailoverClient redis = stage.client()) {
+      redis.set("k", "v");
+      stage.syncReplicas();
+      stage.warmUpTrusted(redis, 1);
+      stage.master.freeze();
+      FailoverPipeline pipeline = redis.pipelined();
+      pipeline.rpush("list", "a");
+      pipeline.incr("n");
+      Future<List<Object>> sync = stage.callers.submit(pipeline::syncAndReturnAll);
+      stage.callers.stayBlocked(sync);
+      stage.switchToOne();
+      assertThat(sync).succeedsWithin(Waits.DEFAULT).isEqualTo(List.of(1L, 1L));
+      pipeline.close();
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    } finally {
+      stage.master.thaw();
+    }
+  }
+
+  @Test
+  void withoutRetriedWritesAFrozenMasterLeavesTheirOutcomeUnknown() throws Exception {
+    try (RedisFailoverClient redis = stage.client(b -> b.retryWrites(false))) {
       redis.set("k", "v");
       stage.syncReplicas();
       stage.warmUpTrusted(redis, 1);
@@ -328,10 +351,12 @@ class PipelineIT {
   void anErrorInTheMiddleAppliesNothingTwice() {
     String key = "k".repeat(3_000); // more than fits into the buffer of a connection
     OutOfMemoryError full = new OutOfMemoryError("no room for a value");
-    AtomicInteger asked = new AtomicInteger();
     Rawable value =
         () -> {
-          if (asked.incrementAndGet() == 2) {
+          if (StackWalker.getInstance()
+              .walk(
+                  stack ->
+                      stack.anyMatch(f -> f.getClassName().equals(Protocol.class.getName())))) {
             throw full;
           }
           return new byte[1];

@@ -7,6 +7,7 @@ import io.github.jedisfailover.FailoverPipeline;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
@@ -45,14 +46,37 @@ class ScriptIT {
 
   @Test
   @NeedsRedis7("EVALSHA_RO")
-  void aFrozenMasterLeavesAScriptUnknownAndOneThatReadsMovesOn() throws Exception {
+  void scriptsAtAFrozenMasterRunOnceAtTheNextOne() throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.readFrom(ReadFrom.MASTER))) {
       String add = redis.scriptLoad(ADD);
       String read = redis.scriptLoad(READ);
       redis.evalsha(add, KEY, List.of("5"));
       stage.syncReplicas();
-      stage.warmUpTrusted(
-          redis, 2); // a call that still had to connect would be sent to the next one
+      stage.warmUpTrusted(redis, 2);
+      stage.master.freeze();
+      Future<?> adding = stage.callers.submit(() -> redis.evalsha(add, KEY, List.of("9")));
+      Future<?> reading = stage.callers.submit(() -> redis.evalshaReadonly(read, KEY, List.of()));
+      stage.callers.stayBlocked(adding, reading);
+      stage.switchToOne();
+      assertThat(Waits.resultOf(adding)).isEqualTo(14L);
+      assertThat(Waits.resultOf(reading)).isIn("5", "14");
+      assertThat(redis.evalsha(add, KEY, List.of("2"))).isEqualTo(16L);
+    } finally {
+      stage.master.thaw();
+    }
+  }
+
+  @Test
+  @NeedsRedis7("EVALSHA_RO")
+  void withoutRetriedWritesOnlyAScriptThatReadsLeavesAFrozenMaster() throws Exception {
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.readFrom(ReadFrom.MASTER).retryWrites(false))) {
+      String add = redis.scriptLoad(ADD);
+      String read = redis.scriptLoad(READ);
+      redis.evalsha(add, KEY, List.of("5"));
+      stage.syncReplicas();
+      // A call that still had to connect would be sent to the next master.
+      stage.warmUpTrusted(redis, 2);
       stage.master.freeze();
       Future<?> adding = stage.callers.submit(() -> redis.evalsha(add, KEY, List.of("9")));
       Future<?> reading = stage.callers.submit(() -> redis.evalshaReadonly(read, KEY, List.of()));
@@ -90,14 +114,15 @@ class ScriptIT {
   }
 
   @Test
-  void aPipelineTellsANodeAScriptThatItMayLackAndNotEachTime() {
-    try (RedisFailoverClient redis = stage.client()) {
+  void aPooledPipelineTellsANodeAScriptThatItMayLackAndNotEachTime() {
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.sharedConnections(SharedConnections.OFF))) {
       String add = redis.scriptLoad(ADD);
-      long before = stage.master.calls("eval");
+      long before = stage.master.calls("evalsha");
       for (int i = 0; i < 5; i++) {
         addOne(redis, add);
       }
-      assertThat(stage.master.calls("eval") - before).as("texts sent").isBetween(1L, 4L);
+      assertThat(10 - (stage.master.calls("evalsha") - before)).as("texts sent").isBetween(1L, 4L);
       redis.scriptFlush();
       redis.scriptLoad(ADD);
       stage.master.command("SCRIPT", "FLUSH");

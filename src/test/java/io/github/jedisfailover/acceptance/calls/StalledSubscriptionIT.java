@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.GapListener;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -70,7 +69,7 @@ class StalledSubscriptionIT {
   }
 
   private static RedisFailoverClient single(int port) {
-    return builder().nodes(new NodeAddress("localhost", port)).election(ElectionMode.NODES).build();
+    return builder().nodes(new NodeAddress("localhost", port)).build();
   }
 
   private Future<?> subscribe(RedisFailoverClient client) {
@@ -107,8 +106,7 @@ class StalledSubscriptionIT {
                     .map(node -> new NodeAddress("localhost", node.port()))
                     .toArray(NodeAddress[]::new));
     try (RedisFailoverClient client =
-        (mode.equals("static") ? builder.staticNodes() : builder.election(ElectionMode.NODES))
-            .build()) {
+        (mode.equals("static") ? builder.staticNodes() : builder).build()) {
       assertNoLossInAStall(group.master(), subscribe(client));
     }
   }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.HandFedSource;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.event.GapListener;
@@ -383,7 +382,6 @@ class SubscriptionBacklogIT {
     first = group.master();
     client =
         builder()
-            .election(ElectionMode.NODES)
             .nodes(
                 group.nodes().stream()
                     .map(node -> new NodeAddress("localhost", node.port()))

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.writes.CommandProxy;
+import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -75,14 +78,32 @@ class TransactionIT {
   }
 
   @Test
-  void aMasterKilledBeforeExecMeansCertainlyNotApplied() {
+  void aTransactionMovesToTheNextMasterIfItsMasterIsKilledBeforeExec() {
     try (RedisFailoverClient redis = stage.client();
         AbstractTransaction t = redis.multi()) {
+      Response<Long> n = t.incr("n");
+      stage.master.kill();
+      stage.switchToOne();
+      assertThat(t.exec()).containsExactly(1L);
+      assertThat(n.get()).isOne();
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void withoutRetriedWritesAMasterKilledBeforeExecMeansNotApplied() {
+    try (RedisFailoverClient redis = stage.client(b -> b.retryWrites(false));
+        AbstractTransaction t = redis.transaction(false);
+        AbstractTransaction unconnected = redis.multi()) {
+      t.get("n"); // This gives it a connection.
+      t.multi();
       t.incr("n");
+      unconnected.incr("n");
       stage.master.kill();
       stage.switchToOne();
       assertThatThrownBy(t::exec).isInstanceOf(NotAppliedException.class);
       assertThat(stage.one.command("EXISTS", "n")).hasToString("0");
+      assertThat(unconnected.exec()).containsExactly(1L);
     }
   }
 
@@ -174,10 +195,29 @@ class TransactionIT {
   }
 
   @Test
-  void aMasterFrozenBeforeQueueingMeansNotApplied() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+  void aTransactionMovesToTheNextMasterIfItsMasterIsFrozenBeforeQueueing() throws Exception {
+    try (RedisFailoverClient redis = stage.client();
+        AbstractTransaction t = redis.multi()) {
       stage.syncReplicas();
-      AbstractTransaction t = redis.multi();
+      t.incr("n");
+      stage.master.freeze();
+      Future<List<Object>> exec = stage.callers.submit(t::exec);
+      stage.callers.stayBlocked(exec);
+      stage.switchToOne();
+      assertThat(resultOf(exec)).containsExactly(1L);
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    } finally {
+      stage.master.thaw();
+    }
+  }
+
+  @Test
+  void withoutRetriedWritesAMasterFrozenBeforeQueueingMeansNotApplied() throws Exception {
+    try (RedisFailoverClient redis = stage.client(b -> b.retryWrites(false))) {
+      stage.syncReplicas();
+      AbstractTransaction t = redis.transaction(false);
+      t.get("n"); // This gives it a connection.
+      t.multi();
       t.incr("n");
       stage.master.freeze();
       Future<List<Object>> exec = stage.callers.submit(t::exec);
@@ -191,8 +231,28 @@ class TransactionIT {
   }
 
   @Test
-  void aBreakWhileExecRunsIsUnknownAndNotRepeated() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+  void aLostReplyToExecIsUnknownAndNotRetried() throws Exception {
+    try (CommandProxy proxy = new CommandProxy(stage.master.address());
+        RedisFailoverClient redis = stage.client(b -> b.addressMapper(a -> through(proxy, a)))) {
+      Breakpoint exec = proxy.breakAt("EXEC");
+      Future<Long> transaction = stage.callers.submit(() -> redis.transact(t -> t.incr("n")));
+      exec.execute();
+      exec.disconnect();
+      assertThatThrownBy(() -> resultOf(transaction))
+          .hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThat(stage.master.command("GET", "n")).isEqualTo("1");
+    }
+  }
+
+  private HostAndPort through(CommandProxy proxy, HostAndPort node) {
+    return node.getPort() == stage.master.port()
+        ? HostAndPort.from(proxy.address().toString())
+        : node;
+  }
+
+  @Test
+  void withoutRetriedWritesACrashDuringExecIsUnknownAtOnce() throws Exception {
+    try (RedisFailoverClient redis = stage.client(b -> b.retryWrites(false))) {
       stage.syncReplicas();
       AtomicInteger runs = new AtomicInteger();
       Future<Object> transaction =
@@ -213,8 +273,21 @@ class TransactionIT {
   }
 
   @Test
-  void aDemotedMasterRefusesAndTheFunctionMovesOn() {
-    try (RedisFailoverClient redis = stage.client()) {
+  void aTransactionThatADemotedMasterRefusesMovesToTheNextMaster() {
+    try (RedisFailoverClient redis = stage.client();
+        AbstractTransaction t = redis.multi()) {
+      t.incr("n");
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      stage.source.onHint(() -> stage.source.say(stage.one, stage.two));
+      assertThat(t.exec()).containsExactly(1L);
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void withoutRetriedWritesOnlyAFunctionLeavesADemotedMaster() {
+    try (RedisFailoverClient redis = stage.client(b -> b.retryWrites(false))) {
       redis.set("k", "v");
       stage.syncReplicas();
       AbstractTransaction before = redis.multi();

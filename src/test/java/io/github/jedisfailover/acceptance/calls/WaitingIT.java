@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.StreamEntryID;
@@ -108,13 +107,6 @@ class WaitingIT {
           .filter(wait -> DefaultServer.hasCommand(wait.name()))
           .toList();
 
-  /** A connection for each wait, and some to give. */
-  private static void roomForAll(RedisFailoverClient.Builder b) {
-    ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(2 * WAITS.size());
-    b.poolConfig(pool);
-  }
-
   private Map<Wait, Future<?>> startAll(RedisFailoverClient redis) {
     redis.xgroupCreate("key of XREADGROUP", "g", StreamEntryID.XGROUP_LAST_ENTRY, true);
     stage.syncReplicas();
@@ -145,12 +137,7 @@ class WaitingIT {
 
   @Test
   void aConsumerWaitsOnAtTheNextMaster() throws Exception {
-    try (RedisFailoverClient redis =
-        impatient(
-            b -> {
-              roomForAll(b);
-              patientConsumers(b);
-            })) {
+    try (RedisFailoverClient redis = impatient(WaitingIT::patientConsumers)) {
       Map<Wait, Future<?>> waiting = startAll(redis);
       stage.master.kill();
       stage.switchToOne();
@@ -160,7 +147,7 @@ class WaitingIT {
 
   @Test
   void onlyReadsGoOnByDefaultWhenTheMasterIsKilled() throws Exception {
-    try (RedisFailoverClient redis = impatient(WaitingIT::roomForAll)) {
+    try (RedisFailoverClient redis = impatient(b -> {})) {
       Map<Wait, Future<?>> waiting = startAll(redis);
       stage.master.kill();
       stage.switchToOne();
@@ -180,7 +167,7 @@ class WaitingIT {
   /** The demoted master says UNBLOCKED: nothing was taken, so even the default waits on. */
   @Test
   void aPlannedSwitchDisturbsNoWait() throws Exception {
-    try (RedisFailoverClient redis = impatient(WaitingIT::roomForAll)) {
+    try (RedisFailoverClient redis = impatient(b -> {})) {
       Map<Wait, Future<?>> waiting = startAll(redis);
       stage.one.promote();
       stage.master.replicaOf(stage.one);

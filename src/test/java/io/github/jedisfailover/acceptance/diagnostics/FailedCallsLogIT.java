@@ -7,10 +7,11 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.Waits;
-import java.util.Map;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,11 +24,13 @@ class FailedCallsLogIT {
   void aTimerReportsTheFailuresAndALaterSwitchoverDoesNot() {
     try (FaultStage stage = new FaultStage();
         LogLines lines = LogLines.from(Level.WARN);
-        RedisFailoverClient redis = stage.client(b -> b.settings(Map.of("socketTimeout", "2s")))) {
+        RedisFailoverClient redis = stage.client()) {
       redis.set("k", "v");
       stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
+      // A write that is queued behind an unanswered one is not sent.
       for (int i = 0; i < 3; i++) {
-        assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(() -> redis.within(Duration.ofSeconds(2)).incr("n"))
+            .isInstanceOfAny(OutcomeUnknownException.class, NotAppliedException.class);
       }
       stage.master.command("CLIENT", "UNPAUSE");
       redis.set("k", "v");

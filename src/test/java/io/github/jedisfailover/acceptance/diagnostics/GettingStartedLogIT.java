@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
@@ -43,13 +42,13 @@ class GettingStartedLogIT {
   void fromOneServerToAFailover() throws IOException {
     int first = ports.get(0);
     startServer(first);
-    try (RedisFailoverClient single = builder(List.of(first)).preset(Preset.STANDARD).build()) {
+    try (RedisFailoverClient single = builder(List.of(first)).build()) {
       single.set("greeting", "hello");
     }
     assertThat(warnings()).singleElement().asString().contains("is the only address in 'nodes'");
 
     startReplicas();
-    try (RedisFailoverClient redis = builder(ports).preset(Preset.STANDARD).build()) {
+    try (RedisFailoverClient redis = builder(ports).build()) {
       awaitHealthy(redis);
       await().until(() -> !log.with(FILE).isEmpty());
       assertThat(warnings()).hasSize(1);
@@ -61,8 +60,7 @@ class GettingStartedLogIT {
       awaitHealthy(redis);
       assertThat(redis.get("greeting")).isEqualTo("hello");
 
-      try (RedisFailoverClient other =
-          builder(ports).preset(Preset.STANDARD).clientName("other").build()) {
+      try (RedisFailoverClient other = builder(ports).clientName("other").build()) {
         awaitHealthy(other);
         other.switchover(); // This takes the lead, so that the first client gets another term.
       }
@@ -76,9 +74,9 @@ class GettingStartedLogIT {
         .contains("development", "production");
 
     List<String> earlier = warnings();
-    try (RedisFailoverClient restarted = builder(ports).preset(Preset.STANDARD).build()) {
+    try (RedisFailoverClient restarted = builder(ports).build()) {
       awaitHealthy(restarted);
-      try (RedisFailoverClient second = builder(ports).preset(Preset.STANDARD).build()) {
+      try (RedisFailoverClient second = builder(ports).build()) {
         awaitHealthy(second);
       }
     }
@@ -114,8 +112,7 @@ class GettingStartedLogIT {
   void aClientWithAnotherNameNamesItsGroup() throws IOException {
     startServer(ports.get(0));
     startReplicas();
-    try (RedisFailoverClient redis =
-        builder(ports).preset(Preset.STANDARD).clientName("shop").build()) {
+    try (RedisFailoverClient redis = builder(ports).clientName("shop").build()) {
       awaitHealthy(redis);
     }
     assertThat(log.with("[shop] started: group mymaster, master ")).hasSize(1);

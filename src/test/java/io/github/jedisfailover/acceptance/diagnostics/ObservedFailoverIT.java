@@ -290,13 +290,13 @@ class ObservedFailoverIT {
   }
 
   private static void dump(RedisFailoverClient redis, RedisNode old) {
-    String dump = redis.dump();
+    // The voters report limits until they have seen that the replica follows the new master.
+    String dump = await().until(redis::dump, text -> text.contains("== Health: UP"));
     assertThat(dump)
         .contains(
             "== Versions",
             "jedis 8.",
             "password set",
-            "== Health: UP",
             old.address() + "",
             "seen-master",
             "monitor 127.",

@@ -31,8 +31,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Each write that replicas have acknowledged survives each fault exactly once. {@code -Drounds=200}
- * runs more rounds, {@code -Dfault=NAME} selects a fault, and {@code -Dshared=ON} uses shared
- * connections. {@code -Dconfirmed.results=FILE} appends a line for each round.
+ * runs more rounds, and {@code -Dfault=NAME} selects a fault. {@code -Dconfirmed.results=FILE}
+ * appends a line for each round.
  */
 @ParameterizedClass
 @EnumSource(ElectionMode.class)

@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.core.RedisOperations;
 import org.springframework.data.redis.core.SessionCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
@@ -182,17 +184,25 @@ class DurableEntryPointsIT {
   }
 
   /** Jedis asks for the replies again when it closes a pipeline whose {@code sync()} has thrown. */
-  @Test
-  void aFailedPipelineDoesNotWaitForRepliesThatWereRead() {
+  @ParameterizedTest(name = "bound to a connection: {0}")
+  @ValueSource(booleans = {false, true})
+  void aFailedPipelineDoesNotWaitForRepliesThatWereRead(boolean bound) {
     try (JedisFailoverPool pool = pool();
         Jedis jedis = pool.getResource()) {
+      if (bound) {
+        jedis.clientSetname("bound");
+      }
       jedis.sadd("set", "x");
       freezeReplicas();
       Pipeline pipeline = jedis.pipelined();
       pipeline.sadd("set", "y");
       assertThatThrownBy(pipeline::sync).isInstanceOf(NotReplicatedException.class);
 
-      assertThatThrownBy(pipeline::close).hasMessageContaining("broken connection").hasNoCause();
+      assertThatThrownBy(pipeline::close)
+          .hasMessageContaining("broken")
+          .satisfiesAnyOf(
+              e -> assertThat(e).hasNoCause(),
+              e -> assertThat(e).hasCauseInstanceOf(NotReplicatedException.class));
     } finally {
       thawReplicas();
     }

@@ -7,16 +7,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,20 +38,18 @@ class DurableQueueIT {
     stage.close();
   }
 
-  private RedisFailoverClient worker(String... morePermissions) {
-    return worker(Duration.ofSeconds(2), morePermissions);
+  private RedisFailoverClient worker() {
+    return worker(b -> {});
   }
 
-  private RedisFailoverClient worker(Duration copyTimeout, String... morePermissions) {
+  private RedisFailoverClient worker(Consumer<RedisFailoverClient.Builder> more) {
     List<String> rule =
-        new ArrayList<>(List.of("SETUSER", "app", "on", ">pw", "~*", "+@all", "-@dangerous"));
-    rule.addAll(List.of(morePermissions));
+        List.of("SETUSER", "app", "on", ">pw", "~*", "+@all", "-@dangerous", "+info");
     for (RedisNode node : List.of(stage.master, stage.one, stage.two)) {
       node.command("ACL", rule.toArray(String[]::new));
     }
     JedisClientConfig login = DefaultJedisClientConfig.builder().user("app").password("pw").build();
-    return stage.client(
-        b -> b.clientConfig(login).durability(Durability.REPLICATED).copyTimeout(copyTimeout));
+    return stage.client(b -> more.accept(b.clientConfig(login).copyTimeout(Duration.ofSeconds(2))));
   }
 
   @Test
@@ -77,8 +74,8 @@ class DurableQueueIT {
 
   @Test
   @Tag("alone") // It asserts elapsed time.
-  void rejectedMarkersShareOneTimeout() throws Exception {
-    try (RedisFailoverClient worker = worker(Duration.ofSeconds(3))) {
+  void aWriteAtMaxmemoryWaitsForOneTimeout() throws Exception {
+    try (RedisFailoverClient worker = worker(b -> b.copyTimeout(Duration.ofSeconds(3)))) {
       worker.set("large", "x".repeat(3_000_000));
       stage.master.command("CONFIG", "SET", "maxmemory", "2mb");
       worker.del("warm-up");
@@ -93,8 +90,8 @@ class DurableQueueIT {
   }
 
   @Test
-  void aMissingPermissionIsLearnedOnce() {
-    try (RedisFailoverClient worker = worker("+info")) {
+  void writesCauseNoRepeatedDenials() {
+    try (RedisFailoverClient worker = worker()) {
       for (int i = 0; i < 100; i++) {
         worker.sadd("seen", "x");
       }
@@ -105,8 +102,8 @@ class DurableQueueIT {
   }
 
   @Test
-  void pollingAnEmptyQueueChangesNothing() {
-    try (RedisFailoverClient worker = worker()) {
+  void pollingAnEmptyQueueChangesNothingButItsMarker() {
+    try (RedisFailoverClient worker = worker(b -> b.retryWrites(false))) {
       worker.set("warm", "up");
       String changes = stage.master.info("persistence").get("rdb_changes_since_last_save");
 
@@ -116,7 +113,7 @@ class DurableQueueIT {
 
       assertThat(stage.master.info("persistence"))
           .containsEntry("rdb_changes_since_last_save", changes);
-      assertThat(stage.master.calls("publish")).isLessThanOrEqualTo(1);
+      assertThat(stage.master.calls("publish")).isZero();
     }
   }
 

@@ -9,7 +9,6 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.WhenUncertain;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -42,7 +41,7 @@ class DurableWithoutMonitorsIT {
   }
 
   @Test
-  void theLeaseIsRequiredIfMonitorsMayPromoteWhenUncertain() {
+  void writesThatAllReplicasHaveNeedNoLeaseEvenIfMonitorsPromoteWhenUncertain() {
     try (DurableStage stage =
             new DurableStage(ElectionMode.VOTERS, 1, WhenUncertain.PROMOTE, FailoverMetrics.NONE);
         RedisFailoverClient redis = observer(stage)) {
@@ -50,12 +49,7 @@ class DurableWithoutMonitorsIT {
 
       stage.monitors().voters().subList(1, 3).forEach(LocalVoter::stop);
 
-      await()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> redis.failingFast().incr("n"))
-                      .isInstanceOf(MasterUnavailableException.class)
-                      .hasMessageContaining("too few monitors"));
+      writeFor(redis, BEYOND_THE_LEASE);
     }
   }
 

@@ -11,9 +11,9 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
-import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.lang.ref.WeakReference;
@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -97,7 +99,7 @@ class DurableWritesIT {
     redis.rpush("jobs", "a", "b", "c");
   }
 
-  /** Forces new connections, which have no earlier write that {@code WAIT} could cover. */
+  /** Forces new connections, which have made no earlier write. */
   private void renewConnections(RedisFailoverClient redis) {
     redis.settings().change("socketTimeout", ++timeoutSeconds + "s");
   }
@@ -108,7 +110,7 @@ class DurableWritesIT {
     try (RedisFailoverClient redis = client(Durability.REPLICATED)) {
       fill(redis);
       freezeReplicasOf(redis);
-      try (RedisFailoverClient other = stage.client()) {
+      try (RedisFailoverClient other = client(Durability.ASYNC)) {
         other.set("lock", "somebody else"); // A reply below depends on this unreplicated write.
         WRITES.forEach(
             (name, write) -> {
@@ -149,8 +151,7 @@ class DurableWritesIT {
   @Test
   @Tag("quick")
   void aDurableWriteDoesNotBlockOtherCallers() throws Exception {
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.copyTimeout(Waits.DEFAULT).callTimeout(Waits.NEVER_EXPIRES))) {
+    try (RedisFailoverClient redis = client(Durability.ASYNC)) {
       redis.durable().set("k", "1");
       freezeReplicas();
       Future<?> waiting = stage.callers.submit(() -> redis.durable().set("k", "2"));
@@ -213,7 +214,8 @@ class DurableWritesIT {
       freezeReplicas();
       assertThatThrownBy(() -> redis.durable().within(Duration.ofMillis(200)).set("k", "2"))
           .isInstanceOf(NotReplicatedException.class)
-          .hasMessageMatching("SET .* only 0 of 1 replicas acknowledged it within 1?\\d?\\d ms");
+          .hasMessageMatching(
+              "SET .* only 0 of 1 replicas acknowledged it within 1?\\d?\\d ms: .*");
     }
   }
 
@@ -305,20 +307,45 @@ class DurableWritesIT {
   }
 
   @Test
-  void aWriteIsNotAppliedIfTheUserMayNotRunWait() {
-    stage.master.command(
-        "ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all", "-@dangerous", "-wait");
-    try (RedisFailoverClient redis =
-        stage.client(
-            b ->
-                b.clientConfig(
-                    DefaultJedisClientConfig.builder().user("shop").password("secret").build()))) {
-      assertThatThrownBy(() -> redis.durable().incr("n"))
-          .isInstanceOf(NotAppliedException.class)
-          .hasMessageContaining("NOPERM");
-      stage.master.command("ACL", "SETUSER", "shop", "+wait");
+  void aWriteNeedsNoPermissionForWait() {
+    try (RedisFailoverClient redis = clientWithUser("-wait", "-publish")) {
       assertThat(redis.durable().incr("n")).isEqualTo(1);
       assertThat(redis.durable().del("nothing")).isZero();
     }
+  }
+
+  /** Only a write's own query can discover the loss, so that one write is applied. */
+  @ParameterizedTest(name = "on the master: {0}")
+  @ValueSource(booleans = {true, false})
+  void writesAreRejectedUnsentAfterThePermissionForInfoIsLost(boolean onMaster) {
+    List<RedisNode> nodes = onMaster ? List.of(stage.master) : List.of(stage.one, stage.two);
+    try (RedisFailoverClient redis = clientWithUser()) {
+      redis.incr("n");
+      nodes.forEach(node -> node.command("ACL", "SETUSER", "shop", "-info"));
+      assertThatThrownBy(() -> redis.within(Duration.ofSeconds(2)).incr("n"))
+          .isInstanceOf(OutcomeUnknownException.class);
+
+      assertThatThrownBy(() -> redis.incr("n"))
+          .isInstanceOf(MasterUnavailableException.class)
+          .hasMessageContainingAll(nodes.get(0).address() + " denies INFO", "+info");
+
+      nodes.forEach(node -> node.command("ACL", "SETUSER", "shop", "+info"));
+      long count =
+          await()
+              .ignoreException(MasterUnavailableException.class)
+              .until(() -> redis.incr("n"), any -> true);
+      assertThat(count).isEqualTo(3);
+    }
+  }
+
+  private RedisFailoverClient clientWithUser(String... rules) {
+    for (RedisNode node : List.of(stage.master, stage.one, stage.two)) {
+      node.command(
+          "ACL", ("SETUSER shop on >secret ~* +@all " + String.join(" ", rules)).trim().split(" "));
+    }
+    return stage.client(
+        b ->
+            b.clientConfig(
+                DefaultJedisClientConfig.builder().user("shop").password("secret").build()));
   }
 }

@@ -11,9 +11,9 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redis.clients.jedis.ConnectionPoolConfig;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * After the master is killed, each acknowledged write exists exactly once. The client resolves the
@@ -33,8 +33,7 @@ import redis.clients.jedis.ConnectionPoolConfig;
 class DurableWritesThroughKillIT {
   private static final int WRITERS = 8;
 
-  /** The name is long so that the master's own replication traffic cannot hide an increment. */
-  private static final String COUNTER = "a counter with a name of more than 40 letters";
+  private static final String COUNTER = "counter";
 
   private final FaultStage stage = new FaultStage();
   private final AtomicInteger written = new AtomicInteger();
@@ -99,18 +98,11 @@ class DurableWritesThroughKillIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"ALL", "OFF"})
   void everyAcknowledgedWriteExistsExactlyOnce(SharedConnections sharing) throws Exception {
     stage.source.promise = new WritePromise(1, "");
-    ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(WRITERS);
     try (RedisFailoverClient redis =
-        stage.client(
-            b ->
-                b.durability(Durability.REPLICATED)
-                    .poolConfig(pool)
-                    .sharedConnections(sharing)
-                    .copyTimeout(Duration.ofSeconds(5)))) {
+        stage.client(b -> b.durability(Durability.REPLICATED).sharedConnections(sharing))) {
       List<Future<Known>> writers =
           IntStream.range(0, WRITERS)
               .mapToObj(i -> stage.callers.submit(() -> write(redis, i)))
@@ -133,10 +125,14 @@ class DurableWritesThroughKillIT {
     }
   }
 
-  private RedisFailoverClient counting() {
+  private RedisFailoverClient counting(boolean retryWrites) {
     stage.source.promise = new WritePromise(1, "");
     RedisFailoverClient redis =
-        stage.client(b -> b.durability(Durability.REPLICATED).copyTimeout(Waits.DEFAULT));
+        stage.client(
+            b ->
+                b.durability(Durability.REPLICATED)
+                    .copyTimeout(Waits.DEFAULT)
+                    .retryWrites(retryWrites));
     assertThat(redis.incr(COUNTER)).isEqualTo(1);
     return redis;
   }
@@ -148,9 +144,10 @@ class DurableWritesThroughKillIT {
     return increment;
   }
 
-  @Test
-  void theReplyIsReturnedIfTheNewMasterHasTheWrite() throws Exception {
-    try (RedisFailoverClient redis = counting()) {
+  @ParameterizedTest(name = "retryWrites: {0}")
+  @ValueSource(booleans = {true, false})
+  void theReplyIsReturnedIfTheNewMasterHasTheWrite(boolean retryWrites) throws Exception {
+    try (RedisFailoverClient redis = counting(retryWrites)) {
       stage.source.promise = new WritePromise(2, "");
       stage.two.freeze(); // Only the other replica acknowledges the write.
       Future<Long> increment = cutIncrement(redis);
@@ -163,8 +160,9 @@ class DurableWritesThroughKillIT {
   }
 
   @Test
+  @NeedsRedis7("marker key")
   void aWriteThatWasLostWithTheMasterIsRetried() throws Exception {
-    try (RedisFailoverClient redis = counting()) {
+    try (RedisFailoverClient redis = counting(true)) {
       stage.one.command("REPLICAOF", "127.0.0.1", "1");
       stage.two.command("REPLICAOF", "127.0.0.1", "1");
       assertThat(redis.durable(Durability.ASYNC).incr(COUNTER))
@@ -177,8 +175,9 @@ class DurableWritesThroughKillIT {
   }
 
   @Test
+  @NeedsRedis7("marker key")
   void aWriteThatTheMasterNeverReadIsRetried() throws Exception {
-    try (RedisFailoverClient redis = counting()) {
+    try (RedisFailoverClient redis = counting(true)) {
       stage.master.freeze();
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();
@@ -187,19 +186,34 @@ class DurableWritesThroughKillIT {
     }
   }
 
-  /** The new master is ahead of the offset that the client knows, so it may have the increment. */
   @Test
-  void theOutcomeStaysUnknownIfAnotherClientAdvancedTheOffset() throws Exception {
-    try (RedisFailoverClient redis = counting()) {
-      stage.master.command("SET", "another client", "has written " + "more ".repeat(20));
-      stage.syncReplicas();
-      redis.ping(); // A connection that was idle for a long time would be validated first.
-      stage.master.freeze();
-      Future<Long> increment = cutIncrement(redis);
-      stage.switchToOne();
+  @NeedsRedis7("marker key")
+  void theMarkerKeyProvesALossAlthoughAnotherClientAdvancedTheOffset() throws Exception {
+    try (RedisFailoverClient redis = counting(true)) {
+      assertThat(Waits.resultOf(loseIncrementAfterAnotherClientsWrite(redis))).isEqualTo(2);
+      assertThat(redis.get(COUNTER)).isEqualTo("2");
+    }
+  }
+
+  /** Only the marker proves a loss. */
+  @Test
+  void withoutAMarkerKeyTheOutcomeStaysUnknownIfAnotherClientAdvancedTheOffset() throws Exception {
+    try (RedisFailoverClient redis = counting(false)) {
+      Future<Long> increment = loseIncrementAfterAnotherClientsWrite(redis);
       assertThatThrownBy(() -> Waits.resultOf(increment))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
       assertThat(redis.get(COUNTER)).isEqualTo("1");
     }
+  }
+
+  private Future<Long> loseIncrementAfterAnotherClientsWrite(RedisFailoverClient redis)
+      throws Exception {
+    stage.master.command("SET", "another client", "has written " + "more ".repeat(20));
+    stage.syncReplicas();
+    redis.ping(); // A connection that was idle for a long time would be validated first.
+    stage.master.freeze();
+    Future<Long> increment = cutIncrement(redis);
+    stage.switchToOne();
+    return increment;
   }
 }

@@ -42,6 +42,13 @@ class HeldConnectionIT {
     return stage.pool(b -> b.durability(Durability.REPLICATED));
   }
 
+  /** {@code CLIENT SETNAME} makes the object hold one connection until it is closed. */
+  private static Jedis bound(JedisFailoverPool pool) {
+    Jedis jedis = pool.getResource();
+    jedis.clientSetname("held");
+    return jedis;
+  }
+
   private RedisFailover failover(Duration callTimeout) {
     return RedisFailover.builder()
         .nodes(stage.master.address())
@@ -55,7 +62,7 @@ class HeldConnectionIT {
   void repliesBelongToTheirCommandsAfterASubscription() {
     stage.master.command("MSET", "a", "A", "b", "B");
     try (JedisFailoverPool pool = pool();
-        Jedis jedis = pool.getResource()) {
+        Jedis jedis = bound(pool)) {
       jedis.subscribe(
           new JedisPubSub() {
             @Override
@@ -114,7 +121,7 @@ class HeldConnectionIT {
   @Test
   void aPipelineThatADemotedMasterRefusesDoesNotReturnNormally() {
     try (JedisFailoverPool pool = pool();
-        Jedis jedis = pool.getResource()) {
+        Jedis jedis = bound(pool)) {
       stage.one.promote();
       stage.master.replicaOf(stage.one);
       AbstractPipeline pipeline = jedis.pipelined();
@@ -128,7 +135,7 @@ class HeldConnectionIT {
   @Test
   void earlierWritesAreNotRetained() {
     try (JedisFailoverPool pool = pool();
-        Jedis jedis = pool.getResource()) {
+        Jedis jedis = bound(pool)) {
       WeakReference<CommandArguments> earlier = new WeakReference<>(set(jedis));
       set(jedis);
 

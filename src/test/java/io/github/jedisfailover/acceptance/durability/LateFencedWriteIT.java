@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -77,7 +76,6 @@ class LateFencedWriteIT {
         .source(source)
         .metrics(counts)
         .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(60_000).build())
-        .sharedConnections(SharedConnections.ON)
         .durability(Durability.FENCED)
         .callTimeout(CALL_TIMEOUT)
         .build();

@@ -9,8 +9,6 @@ import io.github.jedisfailover.RoutedJedis;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
-import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
@@ -21,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** How long a {@code replicated} write waits with the preset while both replicas are frozen. */
+/** How long a {@code replicated} write waits while both replicas are frozen. */
 class StalledReplicasIT {
   private static final Duration STALL = Duration.ofSeconds(3);
 
@@ -31,9 +29,7 @@ class StalledReplicasIT {
         Callers callers = new Callers();
         RedisFailoverClient client =
             RedisFailoverClient.builder()
-                .preset(Preset.RECOMMENDED)
                 .nodes(stage.group().addresses())
-                .durability(Durability.REPLICATED)
                 .startTimeout(Waits.DEFAULT)
                 .build()) {
       stage.awaitHealthy(client);
@@ -72,25 +68,16 @@ class StalledReplicasIT {
       FaultStage stage, Map<String, String> settings) {
     stage.source.promise = new WritePromise(1, "");
     stage.source.leaseNanos = Waits.NEVER_EXPIRES.toNanos();
+    RedisFailoverClient client = stage.client(builder -> builder.settings(settings));
+    await().ignoreExceptions().until(() -> client.incr("orders") > 0);
     stage.one.freeze();
     stage.two.freeze();
-    stage.source.say(stage.master);
-    return stage.client(
-        builder ->
-            builder
-                .preset(Preset.RECOMMENDED)
-                .durability(Durability.REPLICATED)
-                .settings(settings));
+    return client;
   }
 
-  /** On a busy machine, the client's own timeout can expire before the master's reply arrives. */
   private static void assertGivesUpAfter(int millis, RoutedJedis redis) {
-    await()
-        .pollDelay(Duration.ZERO)
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> redis.incr("orders"))
-                    .isInstanceOf(NotReplicatedException.class)
-                    .hasMessageContaining("acknowledged it within " + millis + " ms"));
+    assertThatThrownBy(() -> redis.incr("orders"))
+        .isInstanceOf(NotReplicatedException.class)
+        .hasMessageContaining("acknowledged it within " + millis + " ms");
   }
 }

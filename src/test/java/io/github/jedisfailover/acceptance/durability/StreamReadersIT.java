@@ -13,6 +13,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.MigrationTool;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tools that read the replication stream neither make a write durable nor prevent a failover. */
 class StreamReadersIT {
@@ -59,8 +59,13 @@ class StreamReadersIT {
     return stage;
   }
 
+  /** The next write is expected to fail, and would otherwise wait until its deadline. */
+  private static void shortenCopyTimeout(RedisFailoverClient client) {
+    client.settings().change("copyTimeout", "1s");
+  }
+
   @ParameterizedTest
-  @EnumSource(SharedConnections.class)
+  @EnumSource(names = {"ALL", "OFF"})
   void onlyReplicasAreCounted(SharedConnections shared) throws IOException {
     FaultStage stage = stage(2);
     RedisFailoverClient redis = open(stage.client(b -> b.sharedConnections(shared)));
@@ -68,27 +73,26 @@ class StreamReadersIT {
     open(new MigrationTool(stage.master, 0, true));
     open(new MigrationTool(stage.master, 0, true));
     stage.two.promote();
+    shortenCopyTimeout(redis);
     assertThat(
             catchThrowableOfType(NotReplicatedException.class, () -> redis.durable().incr(KEY))
                 .copies())
         .isEqualTo(1);
   }
 
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"+role", "-role"})
-  void aWriteWaitsForTheReplicasButNotForReaders(String permission) throws Exception {
+  @Test
+  void aWriteWaitsForTheReplicasButNotForReaders() throws Exception {
     FaultStage stage = stage(2);
-    stage.master.command("ACL", "SETUSER", "default", permission);
     RedisFailoverClient redis =
         open(stage.client(b -> b.callTimeout(Waits.DEFAULT).copyTimeout(Waits.DEFAULT)));
+    redis.durable().del(KEY);
     open(new MigrationTool(stage.master, 0, false));
     open(new MigrationTool(stage.master, 0, true)).stopAcknowledging();
     open(new MigrationTool(stage.master, 0, true));
     stage.two.freeze();
     Future<Long> write = stage.callers.submit(() -> redis.durable().incr(KEY));
-    long before = stage.master.calls("wait");
-    await().until(() -> write.isDone() || stage.master.calls("wait") > before + 5);
-    assertThat(write).isNotDone();
+    await().until(() -> "1".equals(stage.master.command("GET", KEY)));
+    stage.callers.stayBlocked(write);
     resources.pop().close();
     stage.two.thaw();
     assertThat(write.get()).isEqualTo(1);
@@ -172,8 +176,10 @@ class StreamReadersIT {
       replica.command("CLIENT", "KILL", "TYPE", "master");
     }
     for (RedisFailoverClient client : clients) {
+      shortenCopyTimeout(client);
+      // The write is not even sent once the client knows that the links are down.
       assertThatThrownBy(() -> client.durable().incr(KEY))
-          .isInstanceOf(NotReplicatedException.class);
+          .isInstanceOfAny(NotReplicatedException.class, MasterUnavailableException.class);
     }
     master.kill();
     replicas.forEach(replica -> replica.command("CONFIG", "SET", "masterauth", ""));

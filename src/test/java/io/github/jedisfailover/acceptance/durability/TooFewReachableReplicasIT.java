@@ -10,7 +10,6 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
-import io.github.jedisfailover.internal.client.routing.ReplicationStreamSize;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import io.github.jedisfailover.testing.Partition;
@@ -27,8 +26,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The master is partitioned together with one replica, which keeps acknowledging writes. */
@@ -98,13 +95,8 @@ class TooFewReachableReplicasIT {
 
       assertThat(lost).isNotEmpty();
       assertThat(log.with("Acknowledged writes may be lost")).isNotEmpty();
-      long bytes =
-          lost.stream()
-              .mapToLong(
-                  e ->
-                      ReplicationStreamSize.of(
-                          new CommandArguments(Protocol.Command.RPUSH).key(KEY).add(e)))
-              .sum();
+      String command = "*3\r\n$5\r\nRPUSH\r\n$4\r\n" + KEY + "\r\n$%d\r\n%s\r\n";
+      long bytes = lost.stream().mapToLong(e -> command.formatted(e.length(), e).length()).sum();
       await()
           .untilAsserted(
               () -> assertThat(discardedBytes.get()).isPositive().isGreaterThanOrEqualTo(bytes));

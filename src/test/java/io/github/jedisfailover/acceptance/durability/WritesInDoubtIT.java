@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
  * Kills the master under 64 writers, checks that no retry applies a write twice, and prints the
@@ -22,20 +21,12 @@ class WritesInDoubtIT {
   private static final int WRITERS = 64;
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"ALL", "OFF"})
   void noWriteIsAppliedTwiceWhenTheMasterIsKilled(SharedConnections sharing) {
-    ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(WRITERS);
-    pool.setMaxIdle(WRITERS);
     long unknown = 0;
     try (ReplicatedRedis redis = ReplicatedRedis.start();
         RedisFailoverClient client =
-            redis
-                .clientBuilder()
-                .poolConfig(pool)
-                .sharedConnections(sharing)
-                .callTimeout(Waits.DEFAULT)
-                .build()) {
+            redis.clientBuilder().sharedConnections(sharing).callTimeout(Waits.DEFAULT).build()) {
       for (int kill = 0; kill < KILLS; kill++) {
         String key = "list-" + kill;
         Workload load =

@@ -54,7 +54,7 @@ class ChangedCopiesIT {
   @Test
   void aMasterThatCrashedWithoutCopiesIsReplacedBeforeTheyAreRaised() {
     try (ElectionStage stage = new ElectionStage(2)) {
-      try (RedisFailoverClient first = stage.client()) {
+      try (RedisFailoverClient first = stage.client(Map.of("durability", "async"))) {
         stage.awaitHealthy(first);
         first.set(KEY, VALUE);
         stage.group().awaitReplicated();
@@ -84,7 +84,7 @@ class ChangedCopiesIT {
       try (RedisFailoverClient excessive =
           stage.builder().settings(Map.of(COPIES, 3)).callTimeout(Duration.ofSeconds(3)).build()) {
         assertThatThrownBy(() -> excessive.durable().set(KEY, VALUE))
-            .hasMessageContaining("that many replicas");
+            .hasMessageContaining("2 of the 3 replicas");
         assertThat(client.durable().set(KEY, VALUE)).isEqualTo("OK");
 
         assertThat(excessive.health().reasons()).anyMatch(r -> r.contains("lower 'copies'"));

@@ -12,7 +12,6 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
-import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testsupport.AbsentRetries;
 import io.github.jedisfailover.testsupport.ServingJvm;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -30,25 +30,22 @@ import java.util.function.LongSupplier;
  * each one and every proven loss, and answers any request with its {@link Status}.
  */
 final class ChaosApplication {
-  /** Empty if the setting is not used. */
-  static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
-
-  /** One of {@code recommended}, {@code standard} and {@code none}. */
-  static final String PRESET_NAME =
-      UNREACHABLE_AFTER.isEmpty() ? System.getProperty("chaos.preset", "recommended") : "none";
-
-  static final boolean PRESET = !"none".equals(PRESET_NAME);
-  static final boolean RECOMMENDED = "recommended".equals(PRESET_NAME);
-  static final boolean RETRY_WRITES =
-      Boolean.parseBoolean(System.getProperty("chaos.retryWrites", Boolean.toString(RECOMMENDED)));
   static final Durability DURABILITY =
       Durability.valueOf(
           System.getProperty("chaos.durability", "replicated").toUpperCase(Locale.ROOT));
+
+  /** Whether the clients use the default durability, which they then leave unset. */
+  static final boolean DURABLE = DURABILITY == Durability.REPLICATED;
+
+  /** It is empty for the default. */
+  static final String CONSISTENCY = System.getProperty("chaos.consistency", "");
 
   /** The line that is printed for each retry of a write that the new master lacked. */
   static final String ABSENT = "absent";
 
   private static final String SCRIPT = "return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))";
+  private static final Map<String, String> SHORT_DETECTION_TIMES =
+      Map.of("downAfter", "10s", "hungAfter", "6s");
   private static final int WRITERS = 2;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
   private static final int TURNS_PER_LIST = 200;
@@ -90,32 +87,17 @@ final class ChaosApplication {
         RedisFailoverClient.builder()
             .clientName(name)
             .nodes(nodes)
-            .settings(failoverSettings())
-            .copies(DURABILITY == Durability.REPLICATED ? 1 : 0)
-            .durability(DURABILITY)
-            .settings(RETRY_WRITES == RECOMMENDED ? Map.of() : Map.of("retryWrites", RETRY_WRITES))
-            .metrics(
-                RETRY_WRITES
-                    ? new AbsentRetries(() -> System.out.println(ABSENT))
-                    : FailoverMetrics.NONE)
-            .settings(RECOMMENDED ? Map.of() : Map.of("callTimeout", "5s"))
+            .settings(SHORT_DETECTION_TIMES)
+            .settings(
+                DURABLE
+                    ? Map.of()
+                    : Map.of("durability", DURABILITY.name().toLowerCase(Locale.ROOT)))
+            .settings(CONSISTENCY.isEmpty() ? Map.of() : Map.of("consistency", CONSISTENCY))
+            .metrics(new AbsentRetries(() -> System.out.println(ABSENT)))
             .startTimeout(Duration.ofMinutes(5))
             .listener(new LossPrinter())
             .jmx(false)
             .build();
-  }
-
-  private static Map<String, String> failoverSettings() {
-    if (RECOMMENDED) {
-      // An explicit downAfter removes the preset's hungAfter.
-      return Map.of("preset", PRESET_NAME, "downAfter", "10s", "hungAfter", "6s");
-    }
-    if (PRESET) {
-      return Map.of("preset", PRESET_NAME, "downAfter", "10s");
-    }
-    return UNREACHABLE_AFTER.isEmpty()
-        ? Map.of("election", "nodes", "downAfter", "1s")
-        : Map.of("election", "nodes", "downAfter", "10s", "unreachableAfter", UNREACHABLE_AFTER);
   }
 
   /**
@@ -132,6 +114,11 @@ final class ChaosApplication {
           for (int i = 0; i < WRITERS; i++) {
             String writer = arguments[0] + ":" + i;
             start(writer, () -> started.get().write(writer));
+          }
+          if (DURABLE) {
+            RedisFailoverClient client = started.get().client;
+            start("increments", () -> repeat(turn -> ChaosCounter.increment(client)));
+            start("reads", () -> repeat(turn -> ChaosCounter.read(client, turn)));
           }
         });
     ServingJvm.serve(
@@ -150,6 +137,13 @@ final class ChaosApplication {
     thread.start();
   }
 
+  private static void repeat(LongConsumer step) {
+    for (long turn = 0; !Thread.currentThread().isInterrupted(); turn++) {
+      LockSupport.parkNanos(PAUSE_NANOS);
+      step.accept(turn);
+    }
+  }
+
   private Status status() {
     HealthReport health = client.health();
     return new Status(
@@ -165,7 +159,7 @@ final class ChaosApplication {
       String list = writer + ":list:" + turn / TURNS_PER_LIST;
       String element = Long.toString(turn);
       String key = writer + ":key:" + turn;
-      boolean plain = !PRESET || turn % 3 == 0;
+      boolean plain = turn % 3 == 0;
       boolean byDigest = turn % 3 == 2;
       boolean created =
           call(

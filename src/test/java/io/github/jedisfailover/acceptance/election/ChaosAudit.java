@@ -2,7 +2,6 @@ package io.github.jedisfailover.acceptance.election;
 
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Command;
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +22,7 @@ final class ChaosAudit {
   private static final long NO_EXPIRY = -1;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final int CALLS_PER_TURN = 3;
-  private static final boolean DURABLE = ChaosApplication.DURABILITY == Durability.REPLICATED;
+  private static final boolean DURABLE = ChaosApplication.DURABLE;
 
   private ChaosAudit() {}
 

@@ -22,6 +22,7 @@ final class ChaosJvm implements AutoCloseable {
   private final String nodes;
   private final Path logs;
   private final Consumer<ChaosWrite> writes;
+  private final ChaosCounter counter;
   private final AtomicLong acknowledgedBegin = new AtomicLong(System.nanoTime());
   private final AtomicLong absentRetries = new AtomicLong();
   private final List<ChaosLoss> losses = new CopyOnWriteArrayList<>();
@@ -37,7 +38,13 @@ final class ChaosJvm implements AutoCloseable {
    * @param writes receives each write, on another thread
    */
   ChaosJvm(
-      String name, OptionalInt groupId, RedisGroup group, Path logs, Consumer<ChaosWrite> writes) {
+      String name,
+      OptionalInt groupId,
+      RedisGroup group,
+      Path logs,
+      Consumer<ChaosWrite> writes,
+      ChaosCounter counter) {
+    this.counter = counter;
     this.name = name;
     this.groupId = groupId;
     this.logs = logs;
@@ -57,10 +64,8 @@ final class ChaosJvm implements AutoCloseable {
     launcher.addAll(
         ServingJvm.java(
             "-Dha.log=" + System.getProperty("ha.log", "INFO"),
-            "-Dchaos.durability=" + ChaosApplication.DURABILITY.name(),
-            "-Dchaos.retryWrites=" + ChaosApplication.RETRY_WRITES,
-            "-Dchaos.preset=" + ChaosApplication.PRESET_NAME,
-            "-Dchaos.unreachableAfter=" + ChaosApplication.UNREACHABLE_AFTER));
+            "-Dchaos.consistency=" + ChaosApplication.CONSISTENCY,
+            "-Dchaos.durability=" + ChaosApplication.DURABILITY.name()));
     List<String> arguments = List.of(toString(), nodes);
     Path log = logs.resolve(this + ".log");
     jvm = new ServingJvm(launcher, ChaosApplication.class, arguments, log, this::note);
@@ -70,6 +75,10 @@ final class ChaosJvm implements AutoCloseable {
   private void note(String line) {
     if (ChaosApplication.ABSENT.equals(line)) {
       absentRetries.incrementAndGet();
+      return;
+    }
+    if (line.startsWith(ChaosCounter.PREFIX)) {
+      counter.note(toString(), line);
       return;
     }
     if (line.startsWith(ChaosLoss.PREFIX)) {

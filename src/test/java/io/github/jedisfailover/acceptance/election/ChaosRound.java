@@ -25,10 +25,9 @@ record ChaosRound(
     boolean awaitsWrites,
     boolean snapshot) {
   /**
-   * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
-   * replaces all JVMs. With the preset or {@code unreachableAfter}, the second loses the master's
-   * host. With {@code recommended}, the third freezes the master until it is replaced. With {@code
-   * async}, the fourth loses acknowledged writes.
+   * Draws a round. Of every ten, the first kills the leader together with the master, the second
+   * loses the master's host, the third freezes the master until it is replaced, and the fifth
+   * replaces all JVMs. With {@code async}, the fourth loses acknowledged writes.
    */
   static ChaosRound draw(int number, Random random, boolean partitions) {
     boolean snapshot = random.nextInt(4) == 0;
@@ -36,12 +35,10 @@ record ChaosRound(
       List<ChaosFault> both = List.of(ChaosFault.KILL_LEADER, ChaosFault.KILL_MASTER);
       return new ChaosRound(both, 0, 0, true, snapshot);
     }
-    boolean detectsLostHosts =
-        ChaosApplication.PRESET || !ChaosApplication.UNREACHABLE_AFTER.isEmpty();
-    if (number % 10 == 2 && partitions && detectsLostHosts) {
+    if (number % 10 == 2 && partitions) {
       return new ChaosRound(List.of(ChaosFault.ISOLATE_MASTER), 0, 0, true, snapshot);
     }
-    if (number % 10 == 3 && ChaosApplication.RECOMMENDED) {
+    if (number % 10 == 3) {
       return new ChaosRound(List.of(ChaosFault.FREEZE_MASTER), 0, 0, true, snapshot);
     }
     if (number % 10 == 4 && losesWrites(partitions)) {
@@ -70,7 +67,7 @@ record ChaosRound(
         faults.stream().noneMatch(f -> f.has(Trait.BLOCKS_WRITES))
             && faults.stream().filter(f -> f.has(Trait.NODE)).count() <= 1;
     int gapMillis = random.nextBoolean() ? 0 : random.nextInt(1_500);
-    int holdMillis = random.nextInt(detectsLostHosts ? 6_000 : 3_000);
+    int holdMillis = random.nextInt(6_000);
     return new ChaosRound(
         faults, gapMillis, holdMillis, random.nextInt(3) > 0 && tolerated, snapshot);
   }

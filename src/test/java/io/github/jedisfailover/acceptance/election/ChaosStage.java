@@ -24,6 +24,7 @@ final class ChaosStage implements AutoCloseable {
   private final RedisGroup group;
   private final List<ChaosJvm> jvms = new ArrayList<>();
   private final List<ChaosWrite> writes = Collections.synchronizedList(new ArrayList<>());
+  private final ChaosCounter counter = new ChaosCounter();
   private final Optional<Partition> partition;
 
   /**
@@ -44,7 +45,7 @@ final class ChaosStage implements AutoCloseable {
                 .toArray(NodeAddress[]::new));
     for (String name : List.of("a", "b", "c")) {
       OptionalInt id = partitions ? OptionalInt.of(firstId + jvms.size()) : OptionalInt.empty();
-      jvms.add(new ChaosJvm(name, id, group, logs, writes::add));
+      jvms.add(new ChaosJvm(name, id, group, logs, writes::add, counter));
     }
     partition = partitions ? Optional.of(Partition.open()) : Optional.empty();
   }
@@ -55,6 +56,10 @@ final class ChaosStage implements AutoCloseable {
 
   List<ChaosJvm> jvms() {
     return jvms;
+  }
+
+  ChaosCounter counter() {
+    return counter;
   }
 
   boolean canPartition() {

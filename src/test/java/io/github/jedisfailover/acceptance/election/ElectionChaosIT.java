@@ -34,28 +34,24 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Three JVMs with node election make {@code replicated} writes while nodes and JVMs are killed,
+ * Three JVMs with node election write with the default durability while nodes and JVMs are killed,
  * frozen and partitioned at random. After each round, the group must be healthy, and every node
- * must have each acknowledged write exactly once.
+ * must have each acknowledged write exactly once. No read may miss a write that any JVM has
+ * completed, so the test fails with {@code -Dchaos.consistency=eventual}.
  *
  * <p>{@code -Drounds=100} runs more rounds, and {@code -Dchaos.seed=2} runs other ones. {@code
  * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
  * server of embedded-redis. Partitions are left out unless the test has root and iptables.
  *
- * <p>The clients use the preset {@code recommended}, and send two thirds of the {@code RPUSH} and
- * {@code INCR} commands in scripts. To shorten the rounds, {@code downAfter} is 10 s and {@code
- * hungAfter} 6 s. {@code -Dchaos.preset=standard} selects that preset, without {@code hungAfter}.
- * With {@code -Dchaos.preset=none}, they send no scripts, and {@code downAfter} is 1 s. {@code
- * -Dchaos.unreachableAfter=3s} replaces the preset with that setting, and keeps the 10 s.
+ * <p>The clients send two thirds of the {@code RPUSH} and {@code INCR} commands in scripts. To
+ * shorten the rounds, {@code downAfter} is 10 s and {@code hungAfter} 6 s.
  *
- * <p>With {@code retryWrites}, a run of 30 rounds must retry a write. Only {@code recommended}
- * enables that setting, and {@code -Dchaos.retryWrites} overrides it. With {@code
- * -Dchaos.durability=async}, writes may be lost, but none may be applied twice or despite a
- * refusal.
+ * <p>A run of 30 rounds must retry a write. With {@code -Dchaos.durability=async}, writes may be
+ * lost, but none may be applied twice or despite a refusal.
  *
  * <p>For each proven report of lost writes, the master must lack a call that the reporting client
- * has acknowledged within the reported period. With {@code async}, {@code retryWrites} and
- * partitions, a run of 10 rounds must have such a report.
+ * has acknowledged within the reported period. With {@code async} and partitions, a run of 10
+ * rounds must have such a report.
  */
 @Tag("random")
 @Tag("chaos")
@@ -103,7 +99,7 @@ class ElectionChaosIT {
     settled = recover();
     Seeds.Range rounds = Seeds.chaos(2).run(this::playAndAudit);
     rounds.check(count -> audit("all rounds", settled));
-    if (ChaosApplication.RETRY_WRITES && !CARRIED) {
+    if (!CARRIED) {
       rounds.checkFrom(
           ENOUGH_FOR_A_RETRY,
           count -> assertThat(absentRetries()).as("absent retries").isPositive());
@@ -195,6 +191,12 @@ class ElectionChaosIT {
       assertThat(violations).as("seed %d, %s, node %s", SEED, scope, node).isEmpty();
     }
     auditReports(scope);
+    if (ChaosApplication.DURABLE) {
+      assertThat(stage.counter().staleReads())
+          .as("seed %d, %s, stale reads", SEED, scope)
+          .isEmpty();
+      assertThat(stage.counter().checkedReads()).as("checked reads").isPositive();
+    }
   }
 
   private void auditReports(String scope) {
@@ -236,7 +238,7 @@ class ElectionChaosIT {
             .collect(
                 Collectors.groupingBy(ChaosWrite::outcome, TreeMap::new, Collectors.counting()));
     System.out.printf(
-        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s, %d absent retries, %d proven reports%n",
+        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s, %d absent retries, %d proven reports, %d reads, %d failed reads%n",
         server.serverName(),
         server.version(),
         rounds,
@@ -245,6 +247,8 @@ class ElectionChaosIT {
         stage.jvms().get(0).status().epoch(),
         outcomes,
         absentRetries(),
-        confirmed.size());
+        confirmed.size(),
+        stage.counter().checkedReads(),
+        stage.counter().failedReads());
   }
 }

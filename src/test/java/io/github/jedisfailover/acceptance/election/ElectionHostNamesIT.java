@@ -143,8 +143,7 @@ class ElectionHostNamesIT {
     private Application() {}
 
     public static void main(String[] args) throws IOException {
-      String uri =
-          "redis+failover://redis-0:P,redis-1:P,redis-2:P?election=nodes&copies=1&durability=replicated";
+      String uri = "redis+failover://redis-0:P,redis-1:P,redis-2:P?copies=1&durability=replicated";
       RedisFailoverClient client =
           RedisFailoverClient.builder()
               .uri(uri.replace("P", args[0]))

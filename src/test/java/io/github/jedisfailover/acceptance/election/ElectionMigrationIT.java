@@ -111,7 +111,7 @@ class ElectionMigrationIT {
 
   @Test
   void anOutdatedHelloMessageDoesNotReplaceTheMaster() {
-    RedisFailoverClient client = stage.client(Map.of("copies", 1, "durability", "replicated"));
+    RedisFailoverClient client = stage.client();
     stage.awaitHealthy(client);
     RedisNode master = group.master();
     RedisNode replica = group.replicas().get(0);

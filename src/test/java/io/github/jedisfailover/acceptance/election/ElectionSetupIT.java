@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -251,10 +250,7 @@ class ElectionSetupIT {
     try (RedisServers servers = RedisServers.carried()) {
       RedisGroup group = servers.group(2);
       try (RedisFailoverClient client =
-          RedisFailoverClient.builder()
-              .nodes(group.addresses())
-              .election(ElectionMode.NODES)
-              .build()) {
+          RedisFailoverClient.builder().nodes(group.addresses()).build()) {
         eventually().until(() -> client.health().reasons().isEmpty());
         RedisNode node = group.master();
         // The leader first removes the labels to make room, so they do not count.
@@ -287,12 +283,7 @@ class ElectionSetupIT {
       String words = "x".repeat(Register.MAX_LENGTH_BEFORE_7 - 10);
       group.nodes().forEach(node -> node.command("CONFIG", "SET", Register.SETTING, words));
 
-      assertThatThrownBy(
-              () ->
-                  RedisFailoverClient.builder()
-                      .nodes(group.addresses())
-                      .election(ElectionMode.NODES)
-                      .build())
+      assertThatThrownBy(() -> RedisFailoverClient.builder().nodes(group.addresses()).build())
           .hasMessageContaining("cannot store the election state")
           .hasMessageContaining("Upgrade to Redis 7");
       assertThat(group.nodes()).allSatisfy(node -> assertThat(setting(node)).isEqualTo(words));

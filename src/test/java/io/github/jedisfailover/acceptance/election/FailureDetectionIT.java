@@ -31,9 +31,7 @@ import redis.clients.jedis.util.SafeEncoder;
  * of these failovers.
  */
 class FailureDetectionIT {
-  private static final Map<String, String> DEFAULTS = Map.of("downAfter", "10m");
-  private static final Map<String, String> WATCHES_KERNEL =
-      Map.of("downAfter", "10m", "unreachableAfter", "3s");
+  private static final Map<String, String> SETTINGS = Map.of("downAfter", "10m");
 
   /** The leader replaces a connection that has not replied for 10 s. */
   private static final Duration LONG_HANG = Duration.ofSeconds(12);
@@ -63,7 +61,7 @@ class FailureDetectionIT {
   @Test
   @NeedsRedis7("shutdown-timeout")
   void aMasterThatWaitsForALaggingReplicaBeforeItsShutdownIsSwitchedOver() {
-    start(4, DEFAULTS);
+    start(4, SETTINGS);
     master.command("CONFIG", "SET", "shutdown-timeout", "600", "repl-timeout", "600");
     replicas.get(0).freeze();
     client.set("last", "kept");
@@ -78,7 +76,7 @@ class FailureDetectionIT {
 
   @Test
   void aBusyMasterWithAFullAcceptQueueIsKeptUntilItExits() throws IOException {
-    start(2, WATCHES_KERNEL);
+    start(2, SETTINGS);
     master.freeze();
     fillAcceptQueue();
 
@@ -93,7 +91,7 @@ class FailureDetectionIT {
 
   @Test
   void aMasterThatRunsALongCommandIsKept() {
-    start(2, WATCHES_KERNEL);
+    start(2, SETTINGS);
     client.incr("stalls");
 
     stall(Duration.ofSeconds(10));
@@ -105,7 +103,7 @@ class FailureDetectionIT {
   @Tag("alone") // The partition must end before the host counts as lost.
   void aMasterWhoseNetworkIsBrieflyDownIsKept() {
     assumeTrue(Partition.missing().isEmpty(), Partition::missing);
-    start(2, WATCHES_KERNEL);
+    start(2, SETTINGS);
     client.incr("stalls");
     try (Partition partition = Partition.open()) {
       master.freeze();
@@ -135,9 +133,9 @@ class FailureDetectionIT {
   }
 
   @ParameterizedTest(name = "unreachableAfter: {0}")
-  @ValueSource(booleans = {false, true})
-  void aMasterThatIsKilledDuringABackgroundSaveIsReplaced(boolean watchesKernel) {
-    start(2, watchesKernel ? WATCHES_KERNEL : DEFAULTS);
+  @ValueSource(strings = {"3s", "off"})
+  void aMasterThatIsKilledDuringABackgroundSaveIsReplaced(String unreachableAfter) {
+    start(2, Map.of("downAfter", "10m", "unreachableAfter", unreachableAfter));
     ProcessHandle server =
         ProcessHandle.of(Long.parseLong(master.info("server").get("process_id"))).orElseThrow();
     master.command("CONFIG", "SET", "rdb-key-save-delay", "600000000");
@@ -166,7 +164,7 @@ class FailureDetectionIT {
 
   @Test
   void aSilentReplicaDoesNotPreventTheFailover() {
-    start(4, DEFAULTS);
+    start(4, SETTINGS);
     replicas.get(0).freeze();
 
     master.kill();
@@ -174,10 +172,11 @@ class FailureDetectionIT {
     assertReplaced();
   }
 
+  /** With {@code copies}, it may alone have acknowledged writes, so the failover waits for it. */
   @Test
   @NeedsRedis7("CONFIG SET while it loads")
   void aLoadingReplicaDoesNotPreventTheFailover() {
-    start(2, DEFAULTS);
+    start(2, Map.of("downAfter", "10m", "durability", "async"));
     RedisNode loading = replicas.get(1);
     master.command("CONFIG", "SET", "rdbcompression", "no");
     client.eval("for i=1,20000 do redis.call('setrange',i,1000,'x') end");
@@ -198,11 +197,13 @@ class FailureDetectionIT {
     assertReplaced();
   }
 
+  /** With {@code copies}, a restarted master is replaced regardless of that period. */
   @Test
   @NeedsRedis7("CONFIG SET while it loads")
   void aRestartedMasterMayLoadIfItsPeriodWasSetToTheDefault() {
-    start(2, DEFAULTS);
-    restartUnseenWithSlowLoading(Map.of("downAfter", "10m", "masterRebootDownAfterPeriod", "10m"));
+    start(2, Map.of("downAfter", "10m", "durability", "async"));
+    restartUnseenWithSlowLoading(
+        Map.of("downAfter", "10m", "durability", "async", "masterRebootDownAfterPeriod", "10m"));
 
     await()
         .pollInterval(Duration.ofMillis(250))
@@ -213,8 +214,8 @@ class FailureDetectionIT {
   @Test
   @NeedsRedis7("CONFIG SET while it loads")
   void aRestartedMasterIsReplacedWhileItLoads() {
-    start(2, DEFAULTS);
-    restartUnseenWithSlowLoading(DEFAULTS);
+    start(2, SETTINGS);
+    restartUnseenWithSlowLoading(SETTINGS);
 
     assertReplaced();
   }
@@ -235,10 +236,11 @@ class FailureDetectionIT {
     client = stage.client(settings);
   }
 
+  /** {@code unreachableAfter} is off, because it would replace this master too. */
   @Test
   void anExitIsRecognizedIfTheAddressVanishes() {
     assumeTrue(Partition.missing().isEmpty(), Partition::missing);
-    start(2, DEFAULTS);
+    start(2, Map.of("downAfter", "10m", "unreachableAfter", "off"));
     try (Partition partition = Partition.open()) {
       partition.around(master.address()); // The master's own packets still arrive.
       master.kill();
@@ -250,7 +252,7 @@ class FailureDetectionIT {
   @Test
   void aMasterWhoseKernelIsSilentIsReplaced() {
     assumeTrue(Partition.missing().isEmpty(), Partition::missing);
-    start(2, WATCHES_KERNEL);
+    start(2, SETTINGS);
     try (Partition partition = Partition.open()) {
       master.freeze();
       partition.around(master.address());

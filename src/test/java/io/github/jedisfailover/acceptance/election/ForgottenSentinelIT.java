@@ -2,13 +2,11 @@ package io.github.jedisfailover.acceptance.election;
 
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -18,7 +16,6 @@ import io.github.jedisfailover.testsupport.RealSentinel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -129,11 +126,10 @@ class ForgottenSentinelIT {
       awaitReport(client, sentinel);
       eventually().until(() -> former.isReplicaOf(master.address()));
 
-      assertThatThrownBy(() -> client.durable().within(Duration.ofSeconds(1)).set("k", "v"))
-          .as("Sentinels that reach their quorum would promote a node without regard to leases")
-          .isInstanceOf(MasterUnavailableException.class)
-          .hasMessageContaining("and was not applied: the master is not protected")
-          .hasMessageContaining("Outdated Sentinels");
+      client.set("k", "on every replica");
+      assertThat(group.nodes())
+          .as("Sentinels that reach their quorum may promote any replica")
+          .allSatisfy(node -> assertThat(node.command("GET", "k")).isEqualTo("on every replica"));
     }
     stage.awaitHealthy(client);
     assertThat(client.durable().getDel("written")).isEqualTo("after the snapshot");

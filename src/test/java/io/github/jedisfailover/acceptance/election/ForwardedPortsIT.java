@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.ForwardedPorts;
@@ -87,7 +88,10 @@ class ForwardedPortsIT {
 
   private void assertNoNodeWasGivenAForwardedPort() {
     for (RedisNode node : group.nodes()) {
-      assertThat(attempts(node)).as("masters of %s", node).isSubsetOf(group.addresses());
+      assertThat(attempts(node))
+          .as("masters of %s", node)
+          .filteredOn(master -> !CoreAction.Detach.NOBODY.equals(master))
+          .isSubsetOf(group.addresses());
     }
     assertThat(group.replicas()).allSatisfy(node -> assertThat(attempts(node)).isNotEmpty());
   }

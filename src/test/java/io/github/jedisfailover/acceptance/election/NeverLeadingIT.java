@@ -25,7 +25,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 @NeedsRedis7("ACL selectors")
 class NeverLeadingIT {
   private static final String APPLICATION =
-      "on >secret ~* resetchannels &jedis-failover +@read +@write +@transaction +@connection -@dangerous +info +role +publish";
+      "on >secret ~* resetchannels &jedis-failover +@read +@write +@transaction +@connection -@dangerous +info +role +publish +eval";
 
   private final ElectionStage stage = new ElectionStage(2);
   private final RedisGroup group = stage.group();
@@ -108,7 +108,7 @@ class NeverLeadingIT {
   @Test
   void withoutALeaderItKeepsItsMasterButNotARestartedOne() {
     startLeaderAndGrant(Map.of()).close();
-    RedisFailoverClient job = job(Map.of());
+    RedisFailoverClient job = job(Map.of("durability", "async"));
     group.replicas().forEach(RedisNode::kill);
     eventually().during(Duration.ofSeconds(2)).until(() -> job.incr("runs") > 0);
 
@@ -121,19 +121,16 @@ class NeverLeadingIT {
   }
 
   @Test
-  void durableWritesFailWithTheMissingPermissionUntilItIsGranted() {
-    startLeaderAndGrant(Map.of("copies", "1"));
+  void itRaisesTheCopiesOfAnAsyncLeaderWithoutFurtherPermissions() {
+    startLeaderAndGrant(Map.of("durability", "async"));
+    assertThat(ElectionStage.record(master).copies()).isZero();
+
     RedisFailoverClient job = job(Map.of());
 
-    assertThatThrownBy(() -> job.durable().incr("runs"))
-        .isInstanceOf(MasterUnavailableException.class)
-        .hasMessageContaining("INCR was not sent: the master is not protected")
-        .hasMessageContaining("+config|get");
-    grant("+config|get");
-
-    eventually()
-        .ignoreException(MasterUnavailableException.class)
-        .until(() -> job.durable().incr("runs") == 1);
+    assertThat(job.durable().incr("runs")).isOne();
+    eventually().until(() -> ElectionStage.record(master).copies() == 1);
+    assertThat(group.nodes())
+        .allSatisfy(n -> assertThat((List<?>) n.command("ACL", "LOG")).isEmpty());
   }
 
   @Test

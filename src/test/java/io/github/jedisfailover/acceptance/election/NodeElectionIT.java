@@ -28,6 +28,8 @@ import redis.clients.jedis.Jedis;
 
 /** Clients that the nodes elect replace a failed master, whichever of them run at the time. */
 class NodeElectionIT {
+  private static final Map<String, String> ASYNC = Map.of("durability", "async");
+
   /** With this setting, only the detection of a crash can lead to a failover within the test. */
   private static final Map<String, String> PATIENT = Map.of("downAfter", "10m");
 
@@ -156,7 +158,7 @@ class NodeElectionIT {
 
   @Test
   void theLeaderAppliesTheCopiesSettingOfAnotherClient() {
-    RedisFailoverClient leader = stage.client();
+    RedisFailoverClient leader = stage.client(ASYNC);
     stage.awaitHealthy(leader);
     assertThatThrownBy(() -> leader.durable().set("k", "v"))
         .hasMessageContaining("requires 'copies'");
@@ -171,8 +173,8 @@ class NodeElectionIT {
   }
 
   @Test
-  void withoutAMajorityClientsKeepUsingTheMaster() {
-    RedisFailoverClient running = stage.client();
+  void withoutAMajorityAsyncClientsKeepUsingTheMaster() {
+    RedisFailoverClient running = stage.client(ASYNC);
     stage.awaitHealthy(running);
     List<RedisNode> replicas = group.replicas();
 
@@ -185,7 +187,7 @@ class NodeElectionIT {
                     .anyMatch(r -> r.startsWith("No failover is possible")));
     assertThat(leads(running)).isFalse();
     assertThat(running.incr("n")).isEqualTo(1);
-    RedisFailoverClient started = stage.client();
+    RedisFailoverClient started = stage.client(ASYNC);
     assertThat(started.incr("n")).isEqualTo(2);
 
     replicas.forEach(replica -> replica.startAsReplicaOf(master));

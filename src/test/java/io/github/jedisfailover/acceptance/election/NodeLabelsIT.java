@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.election.NodeFiles.Volume;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -148,7 +147,6 @@ class NodeLabelsIT {
   private static RedisFailoverClient client(RedisGroup group) {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
-        .election(ElectionMode.NODES)
         .settings(Map.of("downAfter", "1s"))
         .startTimeout(Waits.DEFAULT)
         .callTimeout(Waits.DEFAULT)

@@ -23,20 +23,10 @@ class RejoiningIT {
     stage.close();
   }
 
+  /** As with the default {@code callTimeout}, the call has less than twice its wait. */
   @Test
   void aReplicatedWriteWaitsForTheSynchronizationAndSucceeds() {
-    assertWriteAwaitsSynchronization(Map.of("copies", "1", "durability", "replicated"));
-  }
-
-  /** As with the preset's own {@code callTimeout}, the call has less than twice its wait. */
-  @Test
-  void theLongerCopyTimeoutOfThePresetKeepsThatWait() {
-    assertWriteAwaitsSynchronization(
-        Map.of("preset", "recommended", "durability", "replicated", "callTimeout", "19s"));
-  }
-
-  private void assertWriteAwaitsSynchronization(Map<String, String> settings) {
-    RedisFailoverClient client = stage.client(settings);
+    RedisFailoverClient client = stage.client(Map.of("callTimeout", "19s"));
     stage.awaitHealthy(client);
     RedisNode first = group.master();
     first.kill();

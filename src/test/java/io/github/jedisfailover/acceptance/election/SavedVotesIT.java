@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,9 @@ class SavedVotesIT {
     RedisFailoverClient client = start(Map.of());
 
     replicas.get(0).kill();
+    List<NodeAddress> survivor = List.of(replicas.get(1).address());
+    eventually()
+        .until(() -> ElectionStage.record(replicas.get(1)).group().attached().equals(survivor));
     master.kill();
     master.start(WITHOUT_ROLE);
 

@@ -163,17 +163,6 @@ class SentinelPortIT {
   }
 
   @Test
-  void withFencingItWithholdsAMasterWithoutALease() {
-    stage.awaitHealthy(open(Map.of("durability", "fenced")));
-    RedisNode master = group.master();
-    eventually().until(() -> master.address().equals(lookUp()));
-
-    group.replicas().forEach(RedisNode::freeze);
-
-    eventually().until(() -> lookUp() == null);
-  }
-
-  @Test
   void itServesWhileTheClientStartsAndAnnouncesTheFirstMaster() {
     RedisNode master = group.master();
     group.nodes().forEach(RedisNode::freeze);

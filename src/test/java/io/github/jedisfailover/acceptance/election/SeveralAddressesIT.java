@@ -74,10 +74,10 @@ class SeveralAddressesIT {
       try (RedisServers servers = RedisServers.open()) {
         Application application = new Application(servers);
         switch (args[0]) {
-          case "election" -> application.failsOver("election=nodes");
+          case "election" -> application.failsOver("");
           case "voter" ->
               application.failsOver(
-                  "listen=auto&monitors=127.0.0.1:" + servers.ports().any(RedisServers.LOOPBACK));
+                  "?listen=auto&monitors=127.0.0.1:" + servers.ports().any(RedisServers.LOOPBACK));
           case "unmonitored" -> application.writesWithoutMonitors();
           case "late" -> application.ignoresAServerThatAloneAnswers();
           case "empty" -> application.copiesNothingToAStranger();
@@ -88,7 +88,7 @@ class SeveralAddressesIT {
 
     private RedisFailoverClient client(String nodes, String options) {
       return RedisFailoverClient.builder()
-          .uri("redis+failover://" + nodes.replace("P", "" + port) + "?" + options)
+          .uri("redis+failover://" + nodes.replace("P", "" + port) + options)
           .startTimeout(Waits.DEFAULT)
           .callTimeout(Waits.DEFAULT)
           .build();
@@ -122,7 +122,7 @@ class SeveralAddressesIT {
     }
 
     private void writesWithoutMonitors() {
-      try (RedisFailoverClient client = client("staticNodes=true")) {
+      try (RedisFailoverClient client = client("?staticNodes=true")) {
         client.set("order", "paid");
       }
     }
@@ -130,7 +130,7 @@ class SeveralAddressesIT {
     private void ignoresAServerThatAloneAnswers() {
       group.replicas().forEach(RedisNode::kill);
       RedisNode stranger = group.nodes().get(0);
-      String uri = "redis+failover://redis-1:P,redis-2:P,redis-3:P?election=nodes";
+      String uri = "redis+failover://redis-1:P,redis-2:P,redis-3:P";
 
       assertThatThrownBy(
               () -> {
@@ -154,7 +154,7 @@ class SeveralAddressesIT {
       stranger.promote();
       int voter = servers.ports().any(RedisServers.LOOPBACK);
 
-      try (RedisFailoverClient client = client("listen=auto&monitors=127.0.0.1:" + voter)) {
+      try (RedisFailoverClient client = client("?listen=auto&monitors=127.0.0.1:" + voter)) {
         client.set("order", "paid");
         long before = stranger.calls("info");
         eventually().until(() -> stranger.calls("info") > before + 5);
@@ -173,13 +173,12 @@ class SeveralAddressesIT {
       stranger.command("SET", "order", "foreign");
       RedisNode node = servers.start(new NodeAddress("127.39.1.3", port));
       node.replicaOf(group.nodes().get(0));
-      try (RedisFailoverClient founder =
-          client("127.39.2.1:P,127.39.2.2:P,127.39.1.3:P", "election=nodes")) {
+      try (RedisFailoverClient founder = client("127.39.2.1:P,127.39.2.2:P,127.39.1.3:P", "")) {
         eventually().until(() -> founder.health().reasons().isEmpty());
       }
       node.kill();
 
-      try (RedisFailoverClient client = client("election=nodes")) {
+      try (RedisFailoverClient client = client("")) {
         client.set("order", "paid");
         long before = stranger.calls("config|get");
         eventually().until(() -> stranger.calls("config|get") > before + 1);

@@ -11,7 +11,6 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.health.HealthReport;
@@ -66,7 +65,7 @@ class SingleServerIT {
   private static String uri(RedisNode node) {
     return "redis+failover://"
         + node.address()
-        + "?election=nodes&masterName=orders&downAfter=5s&unreachableAfter=3s&copies=1&restartGrace=1s&monitorUser=monitor&monitorPassword=secret";
+        + "?masterName=orders&downAfter=5s&copies=1&restartGrace=1s&monitorUser=monitor&monitorPassword=secret";
   }
 
   private RedisFailoverClient.Builder builder() {
@@ -100,7 +99,7 @@ class SingleServerIT {
   }
 
   @Test
-  void warnsOnceAndStoresNothing() {
+  void warnsOnceAndStoresNoElectionState() {
     Object configuration = server.command("CONFIG", "GET", Register.SETTING);
     try (LogLines log = LogLines.from(Level.WARN);
         RedisFailoverClient client = builder().build()) {
@@ -110,7 +109,9 @@ class SingleServerIT {
       assertThat(client.health().status()).isEqualTo(HealthStatus.UP);
       assertThat(client.dump()).contains("a single server");
       assertThat(log.with("")).singleElement().asString().contains("no failover is possible");
-      assertThat(server.command("DBSIZE")).isEqualTo(1L);
+      assertThat(client.keys("*"))
+          .filteredOn(key -> !key.startsWith("jedis-failover-sent-"))
+          .containsExactly("key");
       assertThat(server.command("CONFIG", "GET", Register.SETTING)).isEqualTo(configuration);
       assertThat(server.info("commandstats").keySet())
           .noneMatch(name -> name.matches(".*(publish|subscribe|slaveof|rewrite|config.set)"));
@@ -123,8 +124,7 @@ class SingleServerIT {
   @ParameterizedTest
   @ValueSource(strings = {"resp2", "resp3"})
   void needsNoAdministrativePermission(String protocol) {
-    try (RedisFailoverClient client =
-        withoutPermissions(protocol).sharedConnections(SharedConnections.OFF).build()) {
+    try (RedisFailoverClient client = withoutPermissions(protocol).build()) {
       assertThat(client.incr("key")).isEqualTo(1);
       assertThat(client.get("key")).isEqualTo("1");
       Object connection = client.executeCommand(new CommandArguments(Command.CLIENT).add("ID"));

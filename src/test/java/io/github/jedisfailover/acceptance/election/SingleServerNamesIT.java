@@ -63,7 +63,7 @@ class SingleServerNamesIT {
     private Application() {}
 
     public static void main(String[] args) throws IOException {
-      String full = "redis+failover://localhost:" + args[0] + "?election=nodes&startTimeout=60s";
+      String full = "redis+failover://localhost:" + args[0] + "?startTimeout=60s";
       String restricted = full.replace("//", "//app:secret@");
       usesFirst(full, "::1", "127.0.0.1", "127.0.0.2");
       usesFirst(full, "127.0.0.4", "127.0.0.1");

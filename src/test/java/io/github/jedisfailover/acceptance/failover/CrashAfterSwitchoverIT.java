@@ -46,7 +46,7 @@ class CrashAfterSwitchoverIT {
       redis.awaitMasterOtherThan(target);
 
       assertThat(client.incr("count")).isEqualTo(2);
-      assertThat(client.keys("*")).containsExactly("count");
+      assertThat(client.exists("deleted", "expired")).isZero();
     }
   }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -24,7 +25,10 @@ class ElectedMasterIT {
 
   private static final String LEADER = "ab".repeat(20);
 
-  /** Three monitors that keep reporting the old master, and a client that uses them. */
+  /**
+   * Three monitors that keep reporting the old master, and a client that uses them. The client is
+   * {@code async}, because a default write to a master without replicas awaits the monitors' lease.
+   */
   private static final class Scene implements AutoCloseable {
     private final RedisServers servers = RedisServers.open();
     private final RedisGroup group = servers.group(2);
@@ -40,6 +44,7 @@ class ElectedMasterIT {
         RedisFailoverClient.builder()
             .masterName(LocalMonitors.NAME)
             .sentinels(voters.stream().map(StaleVoter::address).toArray(NodeAddress[]::new))
+            .durability(Durability.ASYNC)
             .callTimeout(Waits.DEFAULT)
             .build();
 

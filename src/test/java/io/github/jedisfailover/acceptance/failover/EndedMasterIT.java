@@ -85,8 +85,8 @@ class EndedMasterIT {
   void theEndOfTheSilentConnectionAloneCostsNoOtherConnection() {
     RedisFailoverClient client = client();
     Object connection = client.sendCommand(Protocol.Command.CLIENT, "ID");
-    List<String> silent = silentConnections();
-    assertThat(silent).hasSize(1);
+    // A background connection also looks silent until its first command.
+    List<String> silent = Awaitility.await().until(this::silentConnections, ids -> ids.size() == 1);
 
     master.command("CLIENT", "KILL", "ID", silent.get(0));
 

@@ -12,11 +12,13 @@ import io.github.jedisfailover.acceptance.fixture.UniqueWrites;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testsupport.AbsentRetries;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,12 +78,11 @@ class FailoverIT {
     }
   }
 
-  /** Four that the server has taken and not run. */
+  /** Fails four blocking pops, which the client does not retry. */
   private void failTogether(RedisFailoverClient redis) throws Exception {
-    stage.master.command("CLIENT", "PAUSE", "60000", "WRITE");
     List<Future<?>> calls = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      calls.add(stage.callers.submit(() -> redis.incr("n")));
+      calls.add(stage.callers.submit(() -> redis.blpop(0, "jobs")));
     }
     await().until(() -> stage.master.info("clients").get("blocked_clients").equals("4"));
     stage.master.kill();
@@ -90,14 +91,17 @@ class FailoverIT {
     }
   }
 
+  /** {@code SUNIONSTORE} is not multiplexed, so it borrows a connection from the pool. */
   @Test
   void oneDeadConnectionMakesTheOtherIdleOnesDistrusted() {
     try (RedisFailoverClient redis = stage.client()) {
+      redis.sadd("set", "member");
       stage.warmUpTrusted(redis, 8);
       FaultStage.cutWarm(stage.master);
-      assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
+      assertThatThrownBy(() -> redis.sunionstore("copy", "set"))
+          .isInstanceOf(OutcomeUnknownException.class);
       for (int i = 1; i <= 8; i++) {
-        assertThat(redis.incr("n")).isEqualTo(i);
+        assertThat(redis.sunionstore("copy", "set")).isOne();
       }
     }
   }
@@ -125,9 +129,9 @@ class FailoverIT {
   @Test
   void aScriptRefusedMidwayIsNotRepeated() {
     try (RedisFailoverClient redis = stage.client()) {
-      assertThatThrownBy(() -> redis.eval("return redis.error_reply('READONLY by hand')"))
-          .isInstanceOf(JedisDataException.class);
-      assertThat(stage.master.calls("eval")).isEqualTo(1);
+      String script = "redis.call('INCR', 'runs') return redis.error_reply('READONLY by hand')";
+      assertThatThrownBy(() -> redis.eval(script)).isInstanceOf(JedisDataException.class);
+      assertThat(stage.master.command("GET", "runs")).isEqualTo("1");
     }
   }
 
@@ -144,7 +148,9 @@ class FailoverIT {
 
   @Test
   void noWriteIsAppliedTwiceThroughAFailoverUnderLoad() {
-    try (RedisFailoverClient redis = stage.client()) {
+    AtomicInteger retried = new AtomicInteger();
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.metrics(new AbsentRetries(retried::incrementAndGet)))) {
       UniqueWrites writes = new UniqueWrites(redis);
       Workload load = Workload.start("push", 4, writes);
       try (load) {
@@ -156,32 +162,35 @@ class FailoverIT {
       }
 
       assertThat(load.failures()).isEmpty();
-      assertThat(load.unknown()).isBetween(1L, 4L);
+      assertThat(retried.get() + load.unknown()).as("writes in flight").isBetween(1L, 4L);
       writes.assertNoDuplicate(stage.one);
     } finally {
       stage.master.kill();
     }
   }
 
+  /** The master stays the same, so the marker key cannot prove that it lacks a write. */
   @Test
   void anIdempotentWriteIsRepeatedIfTheUserOptedIn() throws Exception {
     try (RedisFailoverClient redis =
         stage.client(b -> b.retry(RetryPolicy.DEFAULT.repeatingIdempotentWrites()))) {
       redis.set("k", "v");
-      stage.warmUpTrusted(redis, 2);
-      stage.syncReplicas();
-      stage.master.freeze();
-      Future<String> set = stage.callers.submit(() -> redis.set("k", "w"));
-      Future<Long> increment = stage.callers.submit(() -> redis.incr("n"));
-      stage.callers.stayBlocked(set, increment);
-      stage.switchToOne();
-      assertThat(resultOf(set)).isEqualTo("OK");
-      assertThat(stage.one.command("GET", "k")).isEqualTo("w");
+
+      assertThat(resultOf(loseConnectionDuring(() -> redis.set("k", "w")))).isEqualTo("OK");
+      assertThat(stage.master.command("GET", "k")).isEqualTo("w");
+      Future<Long> increment = loseConnectionDuring(() -> redis.incr("n"));
       assertThatThrownBy(() -> resultOf(increment))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
-    } finally {
-      stage.master.thaw();
     }
+  }
+
+  private <T> Future<T> loseConnectionDuring(Callable<T> write) {
+    stage.master.command("CLIENT", "PAUSE", "60000", "WRITE");
+    Future<T> call = stage.callers.submit(write);
+    await().until(() -> "1".equals(stage.master.info("clients").get("blocked_clients")));
+    stage.master.command("CLIENT", "KILL", "TYPE", "normal");
+    stage.master.command("CLIENT", "UNPAUSE");
+    return call;
   }
 
   @Test

@@ -54,7 +54,7 @@ class FrozenMasterIT {
 
       System.out.printf(
           "frozen master: longest call %d ms, unknown %d%n", load.longestMillis(), load.unknown());
-      // The socket time-out is 2 s and, without the cut, a call pays it twice or more.
+      // If the failover did not close its connection, a write would wait for the call timeout.
       assertThat(load.longestMillis()).isLessThan(3_900);
       assertThat(load.failures()).as("writes that threw otherwise").isEmpty();
       assertThat(load.unknown())

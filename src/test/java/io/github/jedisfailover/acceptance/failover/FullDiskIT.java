@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
-import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -61,7 +61,6 @@ class FullDiskIT {
   private static RedisFailoverClient electingClient(RedisGroup group) {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
-        .election(ElectionMode.NODES)
         .startTimeout(LIMIT)
         .callTimeout(LIMIT)
         .build();
@@ -174,7 +173,8 @@ class FullDiskIT {
       RedisNode next = stage.group().replicas().get(1);
       makeRoom(next);
       assertThat(stage.awaitClientLeft(old)).isEqualTo(next);
-      assertThat(stage.client().set("order", "sent")).isEqualTo("OK");
+      // No replica can acknowledge a write, because the other nodes still cannot save.
+      assertThat(stage.client().durable(Durability.ASYNC).set("order", "sent")).isEqualTo("OK");
     }
   }
 }

@@ -46,7 +46,7 @@ final class KindLoads implements AutoCloseable {
   /**
    * @param run keeps its keys apart from those of other runs
    */
-  static KindLoads start(RedisFailoverClient redis, RedisFailoverClient resp2, String run) {
+  static KindLoads start(RedisFailoverClient redis, RedisFailoverClient resp3, String run) {
     KindLoads kinds = new KindLoads(redis, run);
     kinds.load("geoadd", turn -> redis.geoadd("geo", 13, 38, "m" + turn % 100));
     kinds.load("geosearch", turn -> redis.geosearch("geo", "Palermo", 99, GeoUnit.KM));
@@ -60,8 +60,8 @@ final class KindLoads implements AutoCloseable {
     kinds.load("pipeline", kinds::push);
     kinds.load("xadd", kinds::add);
     kinds.load("xreadgroup", turn -> kinds.takeAndAcknowledge());
-    kinds.load("resp3", turn -> scores(redis));
-    kinds.load("resp2", turn -> scores(resp2));
+    kinds.load("resp2", turn -> scores(redis));
+    kinds.load("resp3", turn -> scores(resp3));
     return kinds;
   }
 

@@ -132,8 +132,8 @@ class KindsThroughKillIT {
     await().until(events::isSubscribed);
 
     KindLoads kinds;
-    try (RedisFailoverClient resp2 = resp2();
-        KindLoads running = KindLoads.start(redis, resp2, info.getDisplayName())) {
+    try (RedisFailoverClient resp3 = resp3();
+        KindLoads running = KindLoads.start(redis, resp3, info.getDisplayName())) {
       kinds = running;
       kinds.awaitMore(20);
       fault.accept(old);
@@ -150,10 +150,10 @@ class KindsThroughKillIT {
     restore(old);
   }
 
-  private static RedisFailoverClient resp2() {
+  private static RedisFailoverClient resp3() {
     return stage
-        .builder("resp2")
-        .clientConfig(DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP2).build())
+        .builder("resp3")
+        .clientConfig(DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3).build())
         .build();
   }
 

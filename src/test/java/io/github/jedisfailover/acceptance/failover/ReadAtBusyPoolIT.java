@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -16,7 +18,10 @@ import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
-/** A write holds the only connection to the master, and has not sent its command yet. */
+/**
+ * Without multiplexing, a write holds the only connection to the master, and has not sent its
+ * command yet.
+ */
 class ReadAtBusyPoolIT {
   private final FaultStage stage = new FaultStage();
 
@@ -26,6 +31,7 @@ class ReadAtBusyPoolIT {
     stage.close();
   }
 
+  /** With {@code following}, the read after a write goes to the master. */
   @Test
   void aSlowAddressLookupDoesNotMakeAHealthyMasterUnresponsive() {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
@@ -47,13 +53,14 @@ class ReadAtBusyPoolIT {
             .build();
     try (RedisFailoverClient redis =
         stage.client(
-            b -> b.callTimeout(Duration.ofMinutes(5)).poolConfig(pool).clientConfig(config))) {
+            b ->
+                b.sharedConnections(SharedConnections.OFF)
+                    .poolConfig(pool)
+                    .clientConfig(config)
+                    .consistency(Consistency.FOLLOWING))) {
       redis.set("key", "written");
-      await()
-          .untilAsserted(
-              () ->
-                  assertThat(stage.master.command("CLIENT", "LIST").toString())
-                      .doesNotContain(" cmd=set "));
+      FaultStage.warmUp(redis, 1);
+      await().until(() -> FaultStage.warmConnections(stage.master).isEmpty());
       Future<String> read;
       lookup.lock();
       try {
@@ -73,11 +80,12 @@ class ReadAtBusyPoolIT {
   void aReplicaServesTheReadWhileTheWriteChecksAnIdleConnection() {
     try (RedisFailoverClient redis = client(pool -> {})) {
       redis.set("key", "written");
+      FaultStage.warmUp(redis, 1);
       await()
           .untilAsserted(
               () ->
                   assertThat(stage.master.command("CLIENT", "LIST").toString())
-                      .containsPattern(" idle=[2-9] .* cmd=set "));
+                      .containsPattern(" idle=[2-9] .* cmd=get "));
       assertReadIsServed(redis);
     }
   }
@@ -94,7 +102,8 @@ class ReadAtBusyPoolIT {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(1);
     settings.accept(pool);
-    return stage.client(builder -> builder.callTimeout(Duration.ofMinutes(5)).poolConfig(pool));
+    return stage.client(
+        builder -> builder.sharedConnections(SharedConnections.OFF).poolConfig(pool));
   }
 
   private void assertReadIsServed(RedisFailoverClient redis) {

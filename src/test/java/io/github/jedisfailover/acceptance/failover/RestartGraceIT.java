@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A restarted master stops answering for longer than downAfter, as when it loads a large key. */
+/**
+ * A restarted master stops answering for longer than downAfter, as when it loads a large key. The
+ * replicas stay attached meanwhile only in a group without {@code copies}.
+ */
 @NeedsRedis7("loading-process-events-interval-bytes")
 class RestartGraceIT {
   @Test
@@ -45,7 +48,14 @@ class RestartGraceIT {
     try (ElectionStage stage = new ElectionStage(2)) {
       saveData(stage.group());
       RedisFailoverClient client =
-          stage.client(Map.of("restartGrace", "1h", "masterRebootDownAfterPeriod", "0ms"));
+          stage.client(
+              Map.of(
+                  "durability",
+                  "async",
+                  "restartGrace",
+                  "1h",
+                  "masterRebootDownAfterPeriod",
+                  "0ms"));
       stage.awaitHealthy(client);
 
       assertNoPromotionDuringStalledRestart(stage.group());

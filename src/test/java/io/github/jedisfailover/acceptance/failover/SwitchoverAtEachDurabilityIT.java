@@ -28,19 +28,13 @@ class SwitchoverAtEachDurabilityIT {
   void noCallFails(Durability durability) {
     try (ReplicatedRedis group =
             ReplicatedRedis.builder().copies(1).downAfter(Duration.ofSeconds(10)).start();
-        RedisFailoverClient redis =
-            group
-                .clientBuilder()
-                .durability(durability)
-                .copyTimeout(Duration.ofSeconds(5))
-                .build();
+        RedisFailoverClient redis = group.clientBuilder().durability(durability).build();
         RedisFailover failover =
             RedisFailover.builder()
                 .masterName(group.masterName())
                 .nodes(group.group().addresses())
                 .monitor(group.monitors().get(0).monitor())
                 .durability(durability)
-                .copyTimeout(Duration.ofSeconds(5))
                 .build()) {
       List<Consumer<String>> calls =
           List.of(

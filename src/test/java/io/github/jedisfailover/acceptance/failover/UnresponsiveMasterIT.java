@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /** The master stops responding while the replicas have all of its data. */
@@ -35,11 +39,12 @@ class UnresponsiveMasterIT {
     }
   }
 
-  /** A write holds the only connection and hangs until its socket timeout. */
-  @Test
-  void aReadDoesNotQueueBehindAHangingWrite() {
+  /** A hanging write holds the shared connection, or the only connection of the pool. */
+  @ParameterizedTest
+  @EnumSource(names = {"ALL", "OFF"})
+  void aReadDoesNotQueueBehindAHangingWrite(SharedConnections sharing) {
     try (RedisFailoverClient redis =
-        stage.client(b -> b.callTimeout(Duration.ofMinutes(5)).poolConfig(oneConnection()))) {
+        stage.client(b -> b.sharedConnections(sharing).poolConfig(oneConnection()))) {
       redis.set("key", "written");
       stage.syncReplicas();
       stage.master.freeze();
@@ -55,11 +60,16 @@ class UnresponsiveMasterIT {
     return pool;
   }
 
-  /** Reads at the master resume after a failover, so the two log lines name different nodes. */
+  /**
+   * Reads at the master resume after a failover, so the two log lines name different nodes. A
+   * strong read after a replicated write would not need the master.
+   */
   @Test
   void theLogNamesTheUnresponsiveMasterAndItsSuccessor() {
     try (LogLines lines = LogLines.from(Level.INFO);
-        RedisFailoverClient redis = stage.client(b -> b.callTimeout(Duration.ofSeconds(10)))) {
+        RedisFailoverClient redis =
+            stage.client(
+                b -> b.callTimeout(Duration.ofSeconds(10)).consistency(Consistency.FOLLOWING))) {
       redis.set("key", "written");
       stage.syncReplicas();
       stage.master.freeze();

@@ -11,7 +11,6 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisBinary;
@@ -93,16 +92,14 @@ class SentinelObserverIT {
   }
 
   @Test
-  void writesAreFencedByThemAndNeverCalledReplicated() throws IOException {
+  void writesAreFencedByThemOrAcknowledgedByAReplica() throws IOException {
     withSentinels(
         RedisServers.open(),
         "",
         (group, observer) -> {
           assertThat(observer.durable(Durability.FENCED).set("k", "fenced")).isEqualTo("OK");
-          assertThatThrownBy(() -> observer.durable().set("k", "replicated"))
-              .isInstanceOf(MasterUnavailableException.class)
-              .hasMessageContaining("requires 'copies'");
-          assertThat(group.master().command("GET", "k")).isEqualTo("fenced");
+          assertThat(observer.durable().set("k", "replicated")).isEqualTo("OK");
+          assertThat(group.replicas()).anyMatch(r -> "replicated".equals(r.command("GET", "k")));
         });
   }
 

@@ -9,6 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,11 +19,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Builder;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisMonitor;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.PipeliningBase;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Another thread stops a worker by disconnecting its object of {@code asPool()}. */
@@ -117,6 +124,58 @@ class AsPoolDisconnectIT {
     stage.master.command("RPUSH", "other", "a");
     assertThat(Waits.resultOf(next)).isEqualTo(1L);
     assertThat(stage.master.calls("blpop")).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"transaction", "watched transaction", "pipeline"})
+  void aDisconnectWhileRepliesAreDecodedLeavesThemIntact(String form) {
+    CommandObject<Object> disconnecting =
+        new CommandObject<>(
+            new CommandArguments(Command.INCR).key("n"),
+            new Builder<>() {
+              @Override
+              public Object build(Object reply) {
+                CompletableFuture.runAsync(jedis::disconnect).join();
+                return reply;
+              }
+            });
+    if (form.startsWith("watched")) {
+      jedis.watch("n");
+    }
+    PipeliningBase batch = "pipeline".equals(form) ? jedis.pipelined() : jedis.multi();
+    batch.executeCommand(disconnecting);
+    batch.incr("n");
+
+    assertThat(batch instanceof Pipeline p ? p.syncAndReturnAll() : ((Transaction) batch).exec())
+        .containsExactly(1L, 2L);
+    assertThat(jedis.incr("n")).isEqualTo(3);
+  }
+
+  @Test
+  void aDisconnectWhileATransactionRunsLeavesItsRepliesIntact() throws Exception {
+    Transaction transaction = jedis.multi();
+    transaction.incr("n");
+    stage.master.freeze();
+    Future<List<Object>> call = stage.callers.submit(transaction::exec);
+    stage.callers.stayBlocked(call);
+    jedis.disconnect();
+    stage.master.thaw();
+
+    assertThat(Waits.resultOf(call)).containsExactly(1L);
+    assertThat(jedis.isConnected()).isFalse();
+    assertThat(jedis.incr("n")).isEqualTo(2);
+  }
+
+  @Test
+  void aDisconnectBetweenAnExecAndItsReadLeavesTheReplyIntact() {
+    jedis.multi().incr("n");
+    Connection connection = jedis.getConnection();
+    connection.sendCommand(Command.EXEC);
+
+    CompletableFuture.runAsync(jedis::disconnect).join();
+
+    assertThat(connection.getMany(3)).last().isEqualTo(List.of(1L));
+    assertThat(jedis.isConnected()).isFalse();
   }
 
   @Test

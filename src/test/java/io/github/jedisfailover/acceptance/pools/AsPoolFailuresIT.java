@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
@@ -166,6 +167,7 @@ class AsPoolFailuresIT {
   @ParameterizedTest
   @MethodSource("writes")
   void aNewMasterDoesNotConfirmAWriteThatItLacks(Consumer<Jedis> write) {
+    client.settings().durability(Durability.ASYNC); // It acknowledges a write that no replica has.
     stage.one.promote();
     stage.two.replicaOf(stage.one);
     try (Jedis jedis = client.asPool().getResource()) {
@@ -182,6 +184,7 @@ class AsPoolFailuresIT {
   @ParameterizedTest
   @MethodSource("writes")
   void waitCoversAWriteOnAnotherConnection(Consumer<Jedis> write) {
+    client.settings().durability(Durability.ASYNC); // It acknowledges a write that no replica has.
     FaultStage.warmUp(client, 3);
     await().until(() -> client.waitReplicas("n", 2, 0) == 2);
     stage.one.freeze();

@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +59,27 @@ class AsPoolHabitsIT {
       assertThat(pipeline.syncAndReturnAll()).containsExactly("v", "OK", "v");
       assertThat(stage.master.calls("get")).isEqualTo(before);
       assertThat(jedis.getDB()).isEqualTo(2);
+    }
+  }
+
+  /** Commands are sent after the call has returned, so this relies on Jedis' copy of an array. */
+  @Test
+  void theCallerMayReuseItsArraysInAPipelineAndATransaction() {
+    byte[] key = {'a'};
+    byte[] value = {'1'};
+    try (Jedis jedis = pool.getResource()) {
+      Pipeline pipeline = jedis.pipelined();
+      pipeline.set(key, value);
+      key[0] = 'b';
+      value[0] = '2';
+      pipeline.sync();
+      Transaction transaction = jedis.multi();
+      transaction.set(key, value);
+      key[0] = 'c';
+      value[0] = '3';
+      transaction.exec();
+
+      assertThat(jedis.mget("a", "b", "c")).containsExactly("1", "2", null);
     }
   }
 
@@ -168,9 +190,9 @@ class AsPoolHabitsIT {
   @Test
   @NeedsRedis7("PEXPIRETIME")
   void cursorsFitAnIntAndMarkerKeysAreOmittedUnlessNamed() {
-    try (RedisFailoverClient marking =
-            stage.client(builder -> builder.settings(Map.of("retryWrites", true)));
+    try (RedisFailoverClient marking = stage.client();
         Jedis jedis = marking.asPool().getResource()) {
+      stage.master.command("SET", "jedis-failover-sent-0123456789abcdef", ""); // Another client's.
       Set<String> written = new HashSet<>();
       for (int i = 0; i < 100; i++) {
         written.add("user:" + i);
@@ -227,6 +249,6 @@ class AsPoolHabitsIT {
       assertThat(spring.getDB()).isZero();
       spring.set("k", "v");
     }
-    assertThat(stage.master.info("keyspace")).containsOnlyKeys("db2");
+    assertThat(Markers.otherDatabases(stage.master)).containsOnlyKeys("db2");
   }
 }

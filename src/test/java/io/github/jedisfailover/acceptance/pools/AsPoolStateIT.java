@@ -100,12 +100,11 @@ class AsPoolStateIT {
   }
 
   @Test
-  void boundObjectsDoNotFillThePoolOfAPreset() {
-    try (RedisFailoverClient preset =
-        stage.client(builder -> builder.settings(Map.of("preset", "standard")))) {
-      List<Jedis> bound = Stream.generate(preset.asPool()::getResource).limit(64).toList();
+  void boundObjectsDoNotFillThePoolOfTheDefaultSize() {
+    try (RedisFailoverClient unsized = stage.client()) {
+      List<Jedis> bound = Stream.generate(unsized.asPool()::getResource).limit(64).toList();
       bound.forEach(jedis -> jedis.watch("k"));
-      long count = preset.transact(transaction -> transaction.incr("n"));
+      long count = unsized.transact(transaction -> transaction.incr("n"));
       assertThat(count).isEqualTo(1);
       bound.forEach(Jedis::close);
     }

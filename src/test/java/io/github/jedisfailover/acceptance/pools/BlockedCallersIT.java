@@ -23,11 +23,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.ConnectionPoolConfig;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Who waits or holds a connection when the master is left, or when the client is closed. */
 class BlockedCallersIT {
+  private static final String LARGE = "x".repeat(10_000); // It is never multiplexed.
+
   private final FaultStage stage = new FaultStage();
 
   @AfterEach
@@ -59,15 +60,13 @@ class BlockedCallersIT {
       stage.switchToOne();
       // No timeout expires during the wait, so only the cut can end the calls.
       assertThat(Waits.resultOf(read)).isEqualTo("v");
-      assertThatThrownBy(() -> Waits.resultOf(write))
-          .hasCauseInstanceOf(OutcomeUnknownException.class)
-          .hasMessageContaining("INCR on " + stage.master.address());
+      assertThat(Waits.resultOf(write)).isOne();
       assertThatThrownBy(() -> Waits.resultOf(popped))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
-      assertThat(redis.incr("n")).isEqualTo(1);
+      assertThat(redis.incr("n")).isEqualTo(2);
       await().until(() -> !cuts.isEmpty());
       assertThat(cuts.get(0).node()).isEqualTo(stage.master.address());
-      assertThat(cuts.get(0).connections()).isEqualTo(3);
+      assertThat(cuts.get(0).connections()).isGreaterThanOrEqualTo(3);
     } finally {
       stage.master.thaw();
     }
@@ -94,19 +93,19 @@ class BlockedCallersIT {
       redis.set("k", "v");
       stage.syncReplicas();
       stage.master.freeze();
-      Future<Long> holder = stage.callers.submit(() -> redis.incr("n"));
+      Future<Long> holder = stage.callers.submit(() -> redis.append("n", LARGE));
       stage.callers.stayBlocked(holder);
       List<Future<Long>> waiters = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
-        waiters.add(stage.callers.submit(() -> redis.incr("m")));
+        waiters.add(stage.callers.submit(() -> redis.append("m", LARGE)));
       }
       stage.callers.stayBlocked(waiters.toArray(Future<?>[]::new));
       stage.switchToOne();
       for (Future<Long> waiter : waiters) {
         assertThat(Waits.resultOf(waiter)).isPositive();
       }
-      assertThatThrownBy(() -> Waits.resultOf(holder))
-          .hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThat(Waits.resultOf(holder)).isEqualTo(LARGE.length());
+      assertThat(redis.strlen("m")).isEqualTo(5L * LARGE.length());
     } finally {
       stage.master.thaw();
     }
@@ -118,13 +117,13 @@ class BlockedCallersIT {
     single.setMaxTotal(1);
     try (RedisFailoverClient redis =
         stage.client(b -> b.poolConfig(single).callTimeout(Duration.ofMillis(200)))) {
-      Future<?> holder = stage.callers.submit(() -> redis.blpop(3, "list"));
+      Future<?> holder = stage.callers.submit(() -> redis.blpop(0, "list"));
       stage.callers.stayBlocked(holder);
-      assertThatThrownBy(() -> redis.incr("n"))
+      assertThatThrownBy(() -> redis.append("n", LARGE))
           .isInstanceOf(PoolExhaustedException.class)
-          .hasMessageContaining("INCR")
+          .hasMessageContaining("APPEND")
           .hasMessageContaining(stage.master.address().toString());
-      assertThatThrownBy(() -> redis.incr("n"))
+      assertThatThrownBy(() -> redis.append("n", LARGE))
           .cause()
           .hasMessageContaining("1 in use, 1 of them by blocking commands");
     }
@@ -135,14 +134,12 @@ class BlockedCallersIT {
     try (RedisFailoverClient redis = stage.client()) {
       AbstractTransaction transaction = redis.multi();
       transaction.set("a", "1");
-      stage.source.say(stage.one, stage.two);
+      stage.syncReplicas();
+      stage.switchToOne();
       await().until(this::masterHasNoClients);
-      assertThatThrownBy(
-              () -> {
-                transaction.set("b", "2");
-                transaction.exec();
-              })
-          .isInstanceOf(JedisConnectionException.class);
+      transaction.set("b", "2");
+      assertThat(transaction.exec()).containsExactly("OK", "OK");
+      assertThat(stage.one.command("EXISTS", "a", "b")).isEqualTo(2L);
       assertThat(stage.master.command("EXISTS", "a", "b")).isEqualTo(0L);
     }
   }

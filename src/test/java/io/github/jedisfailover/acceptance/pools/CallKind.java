@@ -1,15 +1,12 @@
 package io.github.jedisfailover.acceptance.pools;
 
-import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
@@ -17,13 +14,14 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Response;
 
 /** The ways in which a call obtains a connection to the master. */
+@SuppressWarnings("deprecation") // Jedis 8 has deprecated JedisPool.
 enum CallKind {
   COMMAND(redis -> redis.incr("n")),
   SHARED(redis -> redis.incr("n")),
   READ(redis -> redis.exists("n") ? 0L : 1L),
   PIPELINE(CallKind::pipeline),
   TRANSACTION(CallKind::transaction),
-  JEDIS_POOL(redis -> 0L);
+  POOL_OBJECT(CallKind::borrowed);
 
   /**
    * An open client.
@@ -45,12 +43,8 @@ enum CallKind {
   }
 
   Client open(FaultStage stage, JedisClientConfig connections, Map<String, String> settings) {
-    if (this == JEDIS_POOL) {
-      JedisFailoverPool pool = stage.pool(b -> b.clientConfig(connections).settings(settings));
-      return new Client(() -> borrowed(pool), () -> warmUp(pool), pool::close);
-    }
     Map<String, String> all = new HashMap<>(settings);
-    all.put("sharedConnections", this == SHARED ? "on" : "off");
+    all.put("sharedConnections", this == SHARED ? "all" : "off");
     all.put("readFrom", "master");
     SharedCounts counts = new SharedCounts();
     RedisFailoverClient redis =
@@ -81,15 +75,9 @@ enum CallKind {
     }
   }
 
-  private static long borrowed(JedisFailoverPool pool) {
-    try (Jedis jedis = pool.getResource()) {
+  private static long borrowed(RedisFailoverClient redis) {
+    try (Jedis jedis = redis.asPool().getResource()) {
       return jedis.incr("n");
     }
-  }
-
-  static void warmUp(JedisFailoverPool pool) {
-    List<Jedis> held = Stream.generate(pool::getResource).limit(4).toList();
-    held.forEach(jedis -> jedis.get("warm-up"));
-    held.forEach(Jedis::close);
   }
 }

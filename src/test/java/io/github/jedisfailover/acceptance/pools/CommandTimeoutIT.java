@@ -65,7 +65,6 @@ class CommandTimeoutIT {
     return RedisFailoverClient.builder()
         .nodes(node.address())
         .addressMapper(address -> HostAndPort.from(firewall.address().toString()))
-        .settings(Map.of("election", "nodes"))
         .settings(settings)
         .commandTimeout(Waits.NEVER_EXPIRES)
         .readFrom(ReadFrom.MASTER)

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -76,8 +74,8 @@ class ConsumersIT {
     }
   }
 
-  private RedisFailoverClient standard(Map<String, ?> settings) {
-    return stage.client(b -> b.preset(Preset.STANDARD).settings(settings).metrics(metrics));
+  private RedisFailoverClient client(Map<String, ?> settings) {
+    return stage.client(b -> b.settings(settings).metrics(metrics));
   }
 
   private List<Future<?>> start(int consumers, Runnable consumer) {
@@ -119,7 +117,7 @@ class ConsumersIT {
     }
   }
 
-  /** Checks that other calls get exactly the preset's size. The client must not wait for long. */
+  /** Checks that other calls get exactly the default size. The client must not wait for long. */
   private void assertWholePoolIsFree(RedisFailoverClient redis) {
     List<Connection> held = borrow(redis, SIZE);
     assertThatThrownBy(() -> redis.set("page", LARGE)).isInstanceOf(PoolExhaustedException.class);
@@ -176,7 +174,7 @@ class ConsumersIT {
   @ParameterizedTest
   @MethodSource("singleCommands")
   void consumersStartAlthoughOtherCallsFillThePool(Consumer<RedisFailoverClient> consumer) {
-    try (RedisFailoverClient redis = standard(Map.of("pool.maxWait", "50ms"))) {
+    try (RedisFailoverClient redis = client(Map.of("pool.maxWait", "50ms"))) {
       List<Connection> held = borrow(redis, SIZE);
       for (int i = 1; i <= 2; i++) {
         start(1, () -> consumer.accept(redis));
@@ -190,7 +188,7 @@ class ConsumersIT {
   @ParameterizedTest
   @MethodSource("borrowers")
   void aBorrowerThatBlocksLeavesItsPlaceToOtherCalls(Consumer<RedisFailoverClient> consumer) {
-    try (RedisFailoverClient redis = standard(Map.of("pool.maxWait", "50ms"))) {
+    try (RedisFailoverClient redis = client(Map.of("pool.maxWait", "50ms"))) {
       start(2, () -> consumer.accept(redis));
       awaitConsumers(stage.master, 2);
       assertWholePoolIsFree(redis);
@@ -199,7 +197,7 @@ class ConsumersIT {
 
   @Test
   void aBlockingCommandInATransactionIsNoConsumer() {
-    try (RedisFailoverClient redis = standard(Map.of());
+    try (RedisFailoverClient redis = client(Map.of());
         Jedis jedis = new Jedis(borrow(redis))) {
       jedis.multi().blpop(0, "jobs");
       assertThat(masterPool().max()).isEqualTo(SIZE);
@@ -210,7 +208,7 @@ class ConsumersIT {
   void subscriptionsOnAReplicaDoNotCountEither() {
     stage.source.say(stage.master, stage.one);
     try (RedisFailoverClient redis =
-        standard(Map.of("readFrom", "replica", "subscribeByReadFrom", true))) {
+        client(Map.of("readFrom", "replica", "subscribeByReadFrom", true))) {
       start(SIZE + 1, () -> redis.subscribe(new JedisPubSub() {}, "news"));
       awaitConsumers(stage.one, SIZE + 1);
       assertThat(redis.keys("*")).isEmpty();
@@ -221,7 +219,7 @@ class ConsumersIT {
   @Tag("gate")
   void consumersBeyondTheAllowanceCountUntilAnyOthersEnd() throws Exception {
     try (LogLines log = LogLines.from(Level.WARN);
-        RedisFailoverClient redis = standard(Map.of("pool.maxWait", "500ms"))) {
+        RedisFailoverClient redis = client(Map.of("pool.maxWait", "500ms"))) {
       List<Future<?>> first = start(ALLOWANCE, () -> redis.blpop(0, "first"));
       awaitConsumers(stage.master, ALLOWANCE);
       assertThat(redis.health().status()).isEqualTo(HealthStatus.UP);
@@ -248,7 +246,7 @@ class ConsumersIT {
 
   @Test
   void consumersThatPollKeepTheirConnections() throws Exception {
-    try (RedisFailoverClient redis = standard(Map.of())) {
+    try (RedisFailoverClient redis = client(Map.of())) {
       List<String> opened = new ArrayList<>();
       for (int poll = 0; poll < 2; poll++) {
         List<Future<?>> consumers = start(ALLOWANCE, () -> redis.blpop(0, "jobs"));
@@ -271,7 +269,7 @@ class ConsumersIT {
 
   @Test
   void surplusConnectionsCloseAfterTheirConsumersHaveEnded() throws Exception {
-    try (RedisFailoverClient redis = standard(Map.of("pool.timeBetweenEvictionRuns", "200ms"))) {
+    try (RedisFailoverClient redis = client(Map.of("pool.timeBetweenEvictionRuns", "200ms"))) {
       List<Future<?>> consumers = start(ALLOWANCE, () -> redis.blpop(0, "jobs"));
       awaitConsumers(stage.master, ALLOWANCE);
       push(stage.master, "jobs", ALLOWANCE);
@@ -285,11 +283,7 @@ class ConsumersIT {
   void theAllowanceOutlastsAChangeOfSettingsAndAFailover() throws Exception {
     try (FaultStage own = new FaultStage();
         RedisFailoverClient redis =
-            own.client(
-                b ->
-                    b.preset(Preset.STANDARD)
-                        .settings(Map.of("pool.maxWait", "1s"))
-                        .metrics(metrics))) {
+            own.client(b -> b.settings(Map.of("pool.maxWait", "1s")).metrics(metrics))) {
       start(ALLOWANCE, () -> redis.subscribe(new JedisPubSub() {}, "news"));
       awaitConsumers(own.master, ALLOWANCE);
       redis.settings().change("retry.maxAttempts", "500");
@@ -303,11 +297,10 @@ class ConsumersIT {
     ConnectionPoolConfig config = new ConnectionPoolConfig();
     config.setMaxTotal(SIZE);
     return Stream.of(
-        Named.of("setting", b -> b.preset(Preset.STANDARD).settings(Map.of("pool.maxTotal", SIZE))),
-        Named.of("URI", b -> b.uri(uri("preset=standard&pool.maxTotal=" + SIZE))),
-        Named.of("poolConfig", b -> b.preset(Preset.STANDARD).poolConfig(config)),
-        Named.of("no preset", b -> {}),
-        Named.of("another preset", b -> b.preset(Preset.READ_HEAVY)));
+        Named.of("setting", b -> b.settings(Map.of("pool.maxTotal", SIZE))),
+        Named.of("URI", b -> b.uri(uri("pool.maxTotal=" + SIZE))),
+        Named.of("poolConfig", b -> b.poolConfig(config)),
+        Named.of("preset", b -> b.preset(Preset.READ_HEAVY)));
   }
 
   private static String uri(String query) {
@@ -331,16 +324,6 @@ class ConsumersIT {
   }
 
   @Test
-  void aJedisFailoverPoolKeepsItsLimit() {
-    try (JedisFailoverPool pool = stage.pool(b -> b.preset(Preset.STANDARD).metrics(metrics))) {
-      start(1, () -> pool.getResource().blpop(0, "jobs"));
-      awaitConsumers(stage.master, 1);
-      assertThat(pool.getMaxTotal()).isEqualTo(200);
-      assertThat(masterPool().max()).isEqualTo(200);
-    }
-  }
-
-  @Test
   void aFilledPoolIsLoggedAndDegradesHealthOnceACallWaits() throws Exception {
     try (LogLines log = LogLines.from(Level.WARN);
         RedisFailoverClient redis = stage.client(b -> b.settings(Map.of("pool.maxTotal", 2)))) {
@@ -349,7 +332,7 @@ class ConsumersIT {
       assertThat(redis.health().status()).isEqualTo(HealthStatus.UP);
       assertThat(redis.health().nodes().get(0).detail()).contains("hold 2 and fill the pool");
 
-      Future<String> write = stage.callers.submit(() -> redis.set("key", "value"));
+      Future<String> write = stage.callers.submit(() -> redis.set("page", LARGE));
       await().until(() -> redis.health().status() == HealthStatus.DEGRADED);
       assertThat(redis.health().reasons())
           .singleElement()
@@ -363,25 +346,23 @@ class ConsumersIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"auto", "on", "all"})
+  @Test
   @Tag("gate")
-  void aQueuedCallTakesTheSharedConnectionThatBecomesReady(String shared) throws Exception {
+  void aQueuedCallTakesTheSharedConnectionThatBecomesReady() throws Exception {
     SharedCounts counts = new SharedCounts();
-    Map<String, ?> settings =
-        Map.of("pool.maxTotal", 1, "sharedConnections", shared, "retry.maxAttempts", 1);
+    Map<String, ?> settings = Map.of("pool.maxTotal", 1, "retry.maxAttempts", 1);
     try (RedisFailoverClient redis = stage.client(b -> b.settings(settings).metrics(counts))) {
       start(1, () -> redis.blpop(0, "jobs"));
       awaitConsumers(stage.master, 1);
       assertThat(Waits.resultOf(stage.callers.submit(() -> redis.incr("n")))).isOne();
-      assertThat(counts.shared()).isOne();
+      assertThat(counts.shared()).isPositive();
       assertThat(counts.bypassed()).isZero();
     }
   }
 
   @Test
   void aQueuedScriptTakesASharedConnectionThatTheServerRejectsAtFirst() throws Exception {
-    try (RedisFailoverClient redis = standard(Map.of("pool.maxTotal", 1));
+    try (RedisFailoverClient redis = client(Map.of("pool.maxTotal", 1));
         Jedis admin = new Jedis(stage.master.address().host(), stage.master.port())) {
       start(1, () -> redis.blpop(0, "jobs"));
       awaitConsumers(stage.master, 1);

@@ -59,12 +59,7 @@ class DirectMemoryIT {
       // Encryption is too slow without the optimizing compiler.
       List<String> command =
           ChildJvm.command("-XX:MaxDirectMemorySize=10M", "-Xmx256m", "-XX:TieredStopAtLevel=4");
-      command.addAll(
-          List.of(
-              DirectMemoryMain.class.getName(),
-              "nodes=" + nodes,
-              "preset=standard",
-              "retryWrites=true"));
+      command.addAll(List.of(DirectMemoryMain.class.getName(), "nodes=" + nodes));
       command.addAll(List.of("startTimeout=60s", "socketTimeout=60s", "callTimeout=60s"));
       settings.forEach((name, value) -> command.add(name + "=" + value));
 

@@ -42,7 +42,10 @@ class DoubtfulConnectionsIT {
 
   private void reportMaster(boolean reachable) {
     stage.source.say(
-        List.of(new NodeView(stage.master.address(), NodeRole.MASTER, reachable, true, false)));
+        List.of(
+            new NodeView(stage.master.address(), NodeRole.MASTER, reachable, true, false),
+            NodeView.replica(stage.one.address()),
+            NodeView.replica(stage.two.address())));
   }
 
   @Test
@@ -78,8 +81,7 @@ class DoubtfulConnectionsIT {
     stage.source.promise = new WritePromise(1, "");
     stage.source.leaseNanos = Waits.NEVER_EXPIRES.toNanos();
     SharedCounts counts = new SharedCounts();
-    Map<String, String> settings =
-        Map.of("sharedConnections", "on", "durability", durability, "copyTimeout", "20s");
+    Map<String, String> settings = Map.of("durability", durability, "copyTimeout", "20s");
     try (RedisFailoverClient redis =
         stage.client(b -> b.settings(settings).callTimeout(Waits.DEFAULT).metrics(counts))) {
       counts.repeatUntilShared(() -> redis.incr("other"));

@@ -16,10 +16,12 @@ import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,13 +37,23 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A firewall drops the requests on the open connections to the master, and new ones work. */
 @Tag("client")
 class ForgottenConnectionsIT {
+  private static final String LARGE = "x".repeat(10_000); // It is never multiplexed.
+
+  private static final String OFFSET_QUERY = "*2\r\n$4\r\nINFO\r\n$11\r\nreplication\r\n";
+
+  /** Unless it is set explicitly, a write may outlast this timeout. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** A write with a marker waits for its reply until the call timeout. */
+  private static final Map<String, String> ONE_ATTEMPT =
+      Map.of("retry.maxAttempts", "1", "callTimeout", "5s");
+
   private final FaultStage stage = new FaultStage();
   private final AtomicInteger table = new AtomicInteger();
   private final AtomicInteger dropped = new AtomicInteger();
   private final TcpServer firewall = new TcpServer(this::relay);
   private final JedisClientConfig connections =
       DefaultJedisClientConfig.builder()
-          .socketTimeoutMillis(2000)
           .hostAndPortMapper(node -> HostAndPort.from(firewall.address().toString()))
           .build();
 
@@ -63,11 +75,18 @@ class ForgottenConnectionsIT {
         if (known == table.get()) {
           DaemonThreads.pause(delayMillis); // This is the injected latency.
           server.getOutputStream().write(buffer, 0, count);
-        } else {
+        } else if (isOfThePool(new String(buffer, 0, count, StandardCharsets.US_ASCII))) {
           dropped.incrementAndGet();
         }
       }
     }
+  }
+
+  /**
+   * The periodic {@code INFO memory} and the queries of the nodes' offsets use other connections.
+   */
+  private static boolean isOfThePool(String request) {
+    return !request.contains("memory") && !request.replace(OFFSET_QUERY, "").isEmpty();
   }
 
   /** The pool checks connections that became idle in its first second. */
@@ -81,15 +100,22 @@ class ForgottenConnectionsIT {
     warmUp.run();
   }
 
+  private static void warmUp(JedisFailoverPool pool) {
+    List<Jedis> held = Stream.generate(pool::getResource).limit(4).toList();
+    held.forEach(jedis -> jedis.watch("warm-up"));
+    held.forEach(Jedis::close);
+  }
+
   private RedisFailoverClient client() {
-    return stage.client(b -> b.clientConfig(connections).callTimeout(Waits.DEFAULT));
+    return stage.client(
+        b -> b.clientConfig(connections).socketTimeout(TIMEOUT).callTimeout(Waits.DEFAULT));
   }
 
   @ParameterizedTest
   @EnumSource
   void onlyOneCallFails(CallKind kind) {
     // With one attempt, each dead connection that a call is sent on shows as a failure.
-    try (CallKind.Client client = kind.open(stage, connections, Map.of("retry.maxAttempts", "1"))) {
+    try (CallKind.Client client = kind.open(stage, connections, ONE_ATTEMPT)) {
       warmUpTrusted(client.warmUp());
       table.incrementAndGet();
 
@@ -104,14 +130,13 @@ class ForgottenConnectionsIT {
   @Test
   void aTimeoutOnAPooledConnectionProtectsTheSharedOne() {
     SharedCounts counts = new SharedCounts();
-    Map<String, String> shared = Map.of("sharedConnections", "on");
     try (RedisFailoverClient redis =
-        stage.client(b -> b.clientConfig(connections).settings(shared).metrics(counts))) {
+        stage.client(b -> b.clientConfig(connections).socketTimeout(TIMEOUT).metrics(counts))) {
       warmUpTrusted(() -> counts.repeatUntilShared(() -> redis.incr("other")));
       FaultStage.warmUp(redis, 4);
       table.incrementAndGet();
 
-      assertThatThrownBy(() -> redis.eval("return redis.call('incr', 'n')"))
+      assertThatThrownBy(() -> redis.publish("news", LARGE))
           .isInstanceOf(OutcomeUnknownException.class);
 
       assertThat(redis.incr("n")).isOne();
@@ -122,7 +147,7 @@ class ForgottenConnectionsIT {
   @Test
   void aBorrowersOwnTimeoutCountsToo() {
     try (JedisFailoverPool pool = stage.pool(b -> b.clientConfig(connections))) {
-      warmUpTrusted(() -> CallKind.warmUp(pool));
+      warmUpTrusted(() -> warmUp(pool));
       table.incrementAndGet();
 
       try (Jedis impatient = pool.getResource()) {
@@ -137,9 +162,9 @@ class ForgottenConnectionsIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"COMMAND", "TRANSACTION", "JEDIS_POOL"})
+  @EnumSource(names = {"COMMAND", "TRANSACTION", "POOL_OBJECT"})
   void aSlowServerLosesOneConnectionPerTimeout(CallKind kind) {
-    try (CallKind.Client client = kind.open(stage, connections, Map.of("retry.maxAttempts", "1"))) {
+    try (CallKind.Client client = kind.open(stage, connections, ONE_ATTEMPT)) {
       warmUpTrusted(client.warmUp());
       List<String> before = FaultStage.warmConnections(stage.master);
 
@@ -159,7 +184,8 @@ class ForgottenConnectionsIT {
     try (RedisFailoverClient redis = client()) {
       warmUpTrusted(() -> FaultStage.warmUp(redis, 4));
       stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
-      assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
+      assertThatThrownBy(() -> redis.publish("news", LARGE))
+          .isInstanceOf(OutcomeUnknownException.class);
       stage.master.command("CLIENT", "UNPAUSE");
       stage.master.command("CONFIG", "SET", "maxclients", "1");
       delayMillis = 300;

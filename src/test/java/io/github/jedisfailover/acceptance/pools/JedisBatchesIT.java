@@ -1,7 +1,6 @@
 package io.github.jedisfailover.acceptance.pools;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
@@ -17,7 +16,6 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Jedis' own pipelines and transactions, as a {@code RedisClient} and Spring open them. */
 @SuppressWarnings("deprecation") // Applications can still send raw commands in this way.
@@ -48,25 +46,8 @@ class JedisBatchesIT {
   }
 
   @Test
-  void withoutThePresetARefusalIsAnErrorReplyAsInJedis() {
+  void theyWaitForTheEndOfARefusal() throws Exception {
     try (RedisClient redis = redisClient(Map.of())) {
-      requireReplicas(5);
-      List<Object> replies = pipeline(redis);
-      assertThat(replies.get(0)).isEqualTo(false);
-      assertThat(replies.get(1))
-          .isInstanceOf(JedisDataException.class)
-          .asString()
-          .contains("NOREP");
-      assertThatThrownBy(() -> transaction(redis))
-          .isExactlyInstanceOf(JedisDataException.class)
-          .hasMessageStartingWith("EXECABORT")
-          .hasStackTraceContaining("NOREPLICAS");
-    }
-  }
-
-  @Test
-  void withThePresetTheyWaitForTheEndOfARefusal() throws Exception {
-    try (RedisClient redis = redisClient(Map.of("preset", "recommended"))) {
       requireReplicas(5);
       Future<?> pipelined = stage.callers.submit(() -> pipeline(redis));
       Future<?> committed = stage.callers.submit(() -> transaction(redis));

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.commons.pool2.impl.AbandonedConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,14 +26,18 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPool;
 import redis.clients.jedis.JedisPoolConfig;
+import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.resps.Tuple;
 import redis.clients.jedis.util.Pool;
 
-/** What a user of {@code JedisPool} relies on while nothing fails, and what is never lent. */
+/** The limit of a {@code JedisFailoverPool}, and what a user of {@code JedisPool} relies on. */
 class JedisPoolIT {
   private final FaultStage stage = new FaultStage();
 
@@ -49,28 +55,13 @@ class JedisPoolIT {
       assertThat(first.set("k", "v")).isEqualTo("OK");
       assertThat(counts(pool)).isEqualTo("active 1, idle 0, waiting 0");
       first.close();
-      assertThat(counts(pool)).isEqualTo("active 0, idle 1, waiting 0");
+      assertThat(counts(pool)).isEqualTo("active 0, idle 0, waiting 0");
       try (Jedis again = asPool.getResource()) {
-        assertThat(again).isSameAs(first);
         assertThat(again.get("k")).isEqualTo("v");
       }
       String read = pool.withResourceGet(jedis -> jedis.get("k"));
       assertThat(read).isEqualTo("v");
       assertThat(pool.getCurrentHostMaster().getPort()).isEqualTo(stage.master.port());
-    }
-  }
-
-  @Test
-  void addObjectsAndClearOpenAndCloseConnections() {
-    try (JedisFailoverPool pool = stage.pool()) {
-      int before = clients(stage.master);
-      pool.addObjects(3);
-      assertThat(counts(pool)).isEqualTo("active 0, idle 3, waiting 0");
-      assertThat(clients(stage.master)).isGreaterThanOrEqualTo(before + 3);
-      pool.clear();
-      assertThat(counts(pool)).isEqualTo("active 0, idle 0, waiting 0");
-      // One silent connection stays, which tells when the master is gone.
-      await().until(() -> clients(stage.master) <= before + 1);
     }
   }
 
@@ -87,7 +78,6 @@ class JedisPoolIT {
     }
   }
 
-  /** Jedis builds the commands of an object on a given connection for RESP2. */
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
   void repliesAreReadByTheProtocolThatIsAskedFor(RedisProtocol protocol) {
@@ -115,63 +105,6 @@ class JedisPoolIT {
   }
 
   @Test
-  void anIdleObjectOfTheOldMasterIsNeverLent() {
-    try (JedisFailoverPool pool = stage.pool()) {
-      pool.addObjects(4);
-      stage.switchToOne(); // the old master runs on, and believes to be one
-      List<Jedis> borrowed = new ArrayList<>();
-      for (int i = 0; i < 4; i++) {
-        Jedis jedis = pool.getResource();
-        borrowed.add(jedis);
-        assertThat(port(jedis)).isEqualTo(stage.one.port());
-      }
-      borrowed.forEach(Jedis::close);
-      assertThat(counts(pool)).isEqualTo("active 0, idle 4, waiting 0");
-      assertThat(pool.getCurrentHostMaster().getPort()).isEqualTo(stage.one.port());
-    }
-  }
-
-  @Test
-  void anObjectClosedTwiceIsNotLentWithItsConnectionGone() {
-    try (JedisFailoverPool pool = stage.pool()) {
-      Jedis twice = pool.getResource();
-      twice.close();
-      twice.close();
-      try (Jedis jedis = pool.getResource()) {
-        assertThat(jedis.ping()).isEqualTo("PONG");
-      }
-    }
-  }
-
-  @Test
-  void oneDeadConnectionHasTheOthersAskedBeforeTheyAreLent() {
-    try (JedisFailoverPool pool = stage.pool()) {
-      List<Jedis> all = Stream.generate(pool::getResource).limit(4).toList();
-      all.forEach(jedis -> jedis.get("k"));
-      all.forEach(Jedis::close);
-      killConnectionsAfterGet(stage.master);
-      Jedis unlucky = pool.getResource();
-      assertThatThrownBy(() -> unlucky.incr("n")).isInstanceOf(JedisConnectionException.class);
-      unlucky.close();
-      assertThat(stage.source.hints).contains(stage.master.address());
-      for (int i = 1; i <= 4; i++) {
-        try (Jedis jedis = pool.getResource()) {
-          assertThat(jedis.incr("n")).isEqualTo(i);
-        }
-      }
-    }
-  }
-
-  private static void killConnectionsAfterGet(RedisNode node) {
-    node.command("CLIENT", "LIST", "TYPE", "normal")
-        .toString()
-        .lines()
-        .filter(line -> line.contains(" cmd=get "))
-        .map(line -> line.replaceFirst("id=(\\d+) .*", "$1"))
-        .forEach(id -> node.command("CLIENT", "KILL", "ID", id));
-  }
-
-  @Test
   void anObjectLeftInATransactionComesBackClean() {
     try (JedisFailoverPool pool = stage.pool()) {
       Jedis left = pool.getResource();
@@ -193,7 +126,7 @@ class JedisPoolIT {
           .isNotInstanceOf(JedisConnectionException.class)
           .hasMessageMatching(
               "Master group 'mymaster': no Jedis instance became free within [2-9]\\d\\d ms"
-                  + " \\(pool '.+': 1 of 1 in use, 0 idle, 0 waiting\\)")
+                  + " \\(pool '.+': 1 of 1 in use, 0 waiting\\)")
           .hasCauseInstanceOf(NoSuchElementException.class);
       pool.setBlockWhenExhausted(false);
       assertThatThrownBy(() -> pool.borrowObject(Duration.ofMinutes(1)))
@@ -222,31 +155,170 @@ class JedisPoolIT {
       for (Future<Jedis> waiter : waiters) {
         last.close();
         last = Waits.resultOf(waiter);
-        assertThat(last).isSameAs(only);
+        assertThat(pool.getNumActive()).isOne();
       }
       last.close();
     }
   }
 
-  /** Commons Pool's own methods, and what a pool does that keeps nothing. */
   @Test
   void everyWayOfGivingBackMakesRoomForTheNextBorrower() throws Exception {
-    JedisPoolConfig keepsNothing = size(1, 5_000);
-    keepsNothing.setMaxIdle(0);
-    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(keepsNothing))) {
+    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 5_000)))) {
       for (int i = 0; i < 2; i++) {
         pool.returnObject(pool.borrowObject());
         pool.invalidateObject(pool.borrowObject(1_000));
         pool.returnBrokenResource(pool.getResource());
         Jedis twice = pool.getResource();
         pool.returnResource(twice);
-        pool.returnResource(twice); // refused by Commons Pool; makes no second place
+        pool.returnResource(twice);
+        pool.invalidateObject(twice);
+        twice.close();
+        pool.borrowObject().close();
+        pool.returnResource(new Jedis());
+        Jedis broken = pool.getResource();
+        broken.getConnection().setBroken();
+        broken.close();
+        assertThatThrownBy(() -> pool.withResource(jedis -> jedis.eval("no script")))
+            .isInstanceOf(JedisDataException.class);
       }
       Jedis only = pool.getResource();
       assertThatThrownBy(() -> pool.borrowObject(Duration.ZERO))
           .hasMessageContaining("1 of 1 in use");
       only.close();
       assertThat(counts(pool)).isEqualTo("active 0, idle 0, waiting 0");
+    }
+  }
+
+  @Test
+  void aSecondCloseDoesNotAffectTheNextBorrower() {
+    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 5_000)))) {
+      Jedis first = pool.getResource();
+      first.close();
+      try (Jedis next = pool.getResource()) {
+        next.select(3);
+        first.close();
+        assertThat(next.getDB()).isEqualTo(3);
+        assertThat(pool.getNumActive()).isOne();
+      }
+    }
+  }
+
+  @Test
+  void readsGoToTheMasterByDefault() {
+    try (JedisFailoverPool pool = stage.pool()) {
+      for (int i = 0; i < 20; i++) {
+        pool.withResource(jedis -> jedis.get("k"));
+      }
+      assertThat(stage.master.calls("get")).isEqualTo(20);
+    }
+  }
+
+  @Test
+  void keepsNoIdleObjects() throws Exception {
+    JedisPoolConfig config = size(2, 5_000);
+    config.setMinIdle(2);
+    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(config))) {
+      pool.setMaxIdle(2);
+      pool.preparePool();
+      pool.addObjects(2);
+      for (int i = 0; i < 5; i++) {
+        pool.withResource(jedis -> jedis.incr("n"));
+      }
+      assertThat(counts(pool)).isEqualTo("active 0, idle 0, waiting 0");
+      assertThat(List.of(pool.getBorrowedCount(), pool.getReturnedCount())).containsOnly(5L);
+    }
+  }
+
+  @Test
+  void anAbandonedObjectIsRemovedWithoutItsPipeline() throws Exception {
+    AbandonedConfig removal = new AbandonedConfig();
+    removal.setRemoveAbandonedOnMaintenance(true);
+    removal.setRemoveAbandonedTimeout(Duration.ZERO);
+    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 5_000)))) {
+      Jedis abandoned = pool.getResource();
+      abandoned.pipelined().incr("n");
+      pool.setAbandonedConfig(removal);
+      Waits.resultOf(
+          stage.callers.submit(
+              () -> {
+                pool.evict();
+                return null;
+              }));
+      pool.setAbandonedConfig(null);
+
+      try (Jedis next = pool.getResource()) {
+        abandoned.close();
+        assertThat(next.get("n")).isNull();
+        assertThatThrownBy(() -> pool.borrowObject(Duration.ZERO))
+            .hasMessageContaining("1 of 1 in use");
+      }
+    }
+  }
+
+  /** The ways in which an object holds a connection of the master's pool. */
+  enum Holding {
+    BLOCKING_POP(jedis -> jedis.blpop(0, "jobs"), " flags=b "),
+    BLOCKING_PIPELINE(
+        jedis -> {
+          Pipeline pipeline = jedis.pipelined();
+          pipeline.blpop(0, "jobs");
+          pipeline.sync();
+        },
+        " flags=b "),
+    WATCH(
+        jedis -> {
+          jedis.watch("k");
+          jedis.blpop(0, "jobs");
+        },
+        " flags=b "),
+    SUBSCRIPTION(jedis -> jedis.subscribe(new JedisPubSub() {}, "news"), " flags=P ");
+
+    private final Consumer<Jedis> call;
+    private final String flags;
+
+    Holding(Consumer<Jedis> call, String flags) {
+      this.call = call;
+      this.flags = flags;
+    }
+
+    long count(RedisNode master) {
+      return master
+          .command("CLIENT", "LIST")
+          .toString()
+          .lines()
+          .filter(c -> c.contains(flags))
+          .count();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void allObjectsOfTheDefaultLimitCanHoldAConnection(Holding holding) {
+    try (JedisFailoverPool pool = stage.pool();
+        Jedis last = pool.getResource()) {
+      for (int i = 1; i < 200; i++) {
+        Jedis jedis = pool.getResource();
+        stage.callers.submit(() -> holding.call.accept(jedis));
+      }
+      await().until(() -> holding.count(stage.master) == 199);
+
+      last.watch("n");
+      Transaction transaction = last.multi();
+      transaction.incr("n");
+      assertThat(transaction.exec()).containsExactly(1L);
+      assertThatThrownBy(() -> pool.borrowObject(Duration.ZERO))
+          .hasMessageContaining("200 of 200 in use");
+      assertThat(pool.dump()).contains("200 of 200 in use");
+    }
+  }
+
+  @Test
+  void aRaisedLimitAlsoAllowsMoreConnections() {
+    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 5_000)))) {
+      pool.setMaxTotal(3);
+      List<Jedis> all = Stream.generate(pool::getResource).limit(3).toList();
+      assertThat(all.stream().map(Jedis::clientId).toList()).doesNotHaveDuplicates();
+      all.forEach(Jedis::close);
     }
   }
 
@@ -264,9 +336,5 @@ class JedisPoolIT {
   static String counts(JedisFailoverPool pool) {
     return "active %d, idle %d, waiting %d"
         .formatted(pool.getNumActive(), pool.getNumIdle(), pool.getNumWaiters());
-  }
-
-  private static int clients(RedisNode node) {
-    return Integer.parseInt(node.info("clients").get("connected_clients"));
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
 import java.time.Duration;
@@ -13,14 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPoolConfig;
-import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Many callers of few Jedis objects when the master is killed, frozen or replaced. */
 @Tag("alone") // It measures the longest call.
@@ -49,8 +45,6 @@ class JedisPoolThroughFaultsIT {
     JedisPoolConfig sizes = new JedisPoolConfig();
     sizes.setMaxTotal(OBJECTS);
     sizes.setMaxWait(MAX_WAIT);
-    AtomicInteger cut = new AtomicInteger();
-    AtomicInteger refused = new AtomicInteger();
     try (Stage stage = Stage.withShortDownAfter(2);
         JedisFailoverPool pool =
             JedisFailoverPool.builder()
@@ -77,12 +71,6 @@ class JedisPoolThroughFaultsIT {
                     afterSwitch.add(id);
                     turns.merge(thread, 1, Integer::sum);
                   }
-                } catch (MasterUnavailableException e) {
-                  throw new IllegalStateException("not served in time", e);
-                } catch (JedisConnectionException e) {
-                  cut.incrementAndGet();
-                } catch (JedisDataException e) {
-                  refused.incrementAndGet(); // READONLY: the write waited in the pause
                 }
               });
       RedisNode master;
@@ -97,17 +85,12 @@ class JedisPoolThroughFaultsIT {
         load.awaitMore(CALLERS * TURNS);
       }
       System.out.printf(
-          "Jedis pool, %s: %d calls, cut %d, refused %d, longest call %d ms, served after it %s%n",
+          "Jedis pool, %s: %d calls, longest call %d ms, served after it %s%n",
           fault,
           load.answered(),
-          cut.get(),
-          refused.get(),
           load.longestMillis(),
           turns.values().stream().mapToInt(Integer::intValue).summaryStatistics());
-      assertThat(load.failures()).as("what threw otherwise").isEmpty();
-      assertThat(cut.get() + refused.get())
-          .as("each object is caught once at most")
-          .isLessThanOrEqualTo(OBJECTS);
+      assertThat(load.failures()).isEmpty();
       assertThat(load.longestMillis()).isLessThan(MAX_WAIT.toMillis());
       assertThat(turns).as("everybody is served again").hasSize(CALLERS);
       assertThat(turns.values()).as("about alike").allMatch(n -> n >= FEWEST_TURNS);

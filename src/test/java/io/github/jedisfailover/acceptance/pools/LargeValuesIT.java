@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -21,9 +20,7 @@ class LargeValuesIT {
   private final FaultStage stage = new FaultStage();
   private final SharedCounts counts = new SharedCounts();
   private final RedisFailoverClient redis =
-      stage.client(
-          b ->
-              b.sharedConnections(SharedConnections.ALL).readFrom(ReadFrom.MASTER).metrics(counts));
+      stage.client(b -> b.readFrom(ReadFrom.MASTER).metrics(counts));
 
   @AfterEach
   void close() {
@@ -43,7 +40,8 @@ class LargeValuesIT {
   @Test
   void manyLargeValuesLeaveOtherKeysMultiplexed() {
     String value = "x".repeat(33_000);
-    stage.one.kill(); // The replicas would only cost time.
+    stage.source.say(stage.master); // The replicas would only cost time.
+    stage.one.kill();
     stage.two.kill();
     IntStream.range(0, 6_000)
         .forEach(i -> redis.set("page:" + i, value, SetParams.setParams().px(1)));

@@ -38,26 +38,26 @@ class ManyCallersIT {
   private static final Duration OVERRUN = Duration.ofSeconds(2).plusSeconds(5);
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void threadsThroughAKill(SharedConnections sharing) {
     fail(sharing, "killed", THREADS, Crowd.platform(), RedisNode::kill);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void threadsThroughAFreeze(SharedConnections sharing) {
     fail(sharing, "frozen", THREADS, Crowd.platform(), RedisNode::freeze);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   @NeedsVirtualThreads
   void virtualThreadsThroughAKill(SharedConnections sharing) {
     fail(sharing, "killed", VIRTUAL_THREADS, virtual(), RedisNode::kill);
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   @NeedsVirtualThreads
   void virtualThreadsThroughAFreeze(SharedConnections sharing) {
     fail(sharing, "frozen", VIRTUAL_THREADS, virtual(), RedisNode::freeze);
@@ -125,7 +125,10 @@ class ManyCallersIT {
         assertThat(hanging).as("callers that never came back").isZero();
         assertThat(longest).isLessThan(limit.toMillis());
         assertThat(crowd.thrown().keySet()).isSubsetOf("OutcomeUnknownException");
-        assertThat(look.most()).isBetween(1, sharing == SharedConnections.ON ? POOL + 1 : POOL);
+        // One more reads the node's offset. If the pool is full, the removal of a marker key opens
+        // another.
+        int others = sharing == SharedConnections.ALL ? 3 : 2;
+        assertThat(look.most()).isBetween(1, POOL + others);
       }
     }
   }

@@ -40,7 +40,7 @@ class QueueingAdviceIT {
   private RedisFailoverClient client(String name, RedisNode node, int poolSize, String shared) {
     RedisFailoverClient client =
         RedisFailoverClient.builder()
-            .uri("redis+failover://localhost:" + node.port() + "?election=nodes&startTimeout=60s")
+            .uri("redis+failover://localhost:" + node.port() + "?startTimeout=60s")
             .settings(
                 Map.of(
                     "clientName",
@@ -48,6 +48,8 @@ class QueueingAdviceIT {
                     "pool.maxTotal",
                     poolSize,
                     "pool.maxIdle",
+                    poolSize,
+                    "sharedWriteLimit",
                     poolSize,
                     "sharedConnections",
                     shared))
@@ -71,7 +73,7 @@ class QueueingAdviceIT {
     RedisNode refusing = servers.start();
     try (LogLines log = LogLines.from(Level.WARN)) {
       RedisFailoverClient pooled = client("pooled", healthy, 1, "off");
-      RedisFailoverClient shared = client("shared", healthy, 1, "on");
+      RedisFailoverClient shared = client("shared", healthy, 1, "all");
       write(client("frozen", frozen, 1, "off"));
       frozen.freeze();
       write(client("refused", refusing, 1, "off"));
@@ -87,11 +89,11 @@ class QueueingAdviceIT {
       write(shared);
       await().until(() -> !log.with("[shared-master] " + ADVICE).isEmpty());
 
-      assertThat(log.with(ADVICE))
-          .hasSize(2)
-          .allSatisfy(line -> assertThat(line).contains("sharedConnections: all"));
-      assertThat(log.with("[pooled-master] " + ADVICE).get(0)).contains("pool.maxTotal is 1");
-      assertThat(log.with("[shared-master] " + ADVICE).get(0)).contains("sharedWriteLimit is 1");
+      assertThat(log.with(ADVICE)).hasSize(2);
+      assertThat(log.with("[pooled-master] " + ADVICE).get(0))
+          .contains("pool.maxTotal is 1. Raise it and pool.maxIdle");
+      assertThat(log.with("[shared-master] " + ADVICE).get(0))
+          .contains("sharedWriteLimit is 1. Raise it to the number");
     }
   }
 }

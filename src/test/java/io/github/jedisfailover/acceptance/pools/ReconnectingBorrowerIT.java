@@ -13,11 +13,8 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** A {@code Jedis} of a {@code JedisFailoverPool} never reconnects, and names the remedy. */
+/** What happens when a borrower reconnects, as retry loops for a {@code JedisPool} do. */
 class ReconnectingBorrowerIT {
-  private static final String REMEDY =
-      "cannot be reopened. Return this Jedis to its pool and borrow another, or use RedisFailoverClient.asPool()";
-
   private final RedisServers servers = RedisServers.open();
   private final RedisNode server = servers.start();
 
@@ -27,7 +24,7 @@ class ReconnectingBorrowerIT {
   }
 
   @Test
-  void reconnectingFailsAndAnotherJedisWorks() {
+  void aJedisOfAPoolReconnects() {
     try (JedisFailoverPool pool =
         JedisFailoverPool.builder().nodes(server.address()).staticNodes().build()) {
       try (Jedis jedis = pool.getResource()) {
@@ -35,20 +32,16 @@ class ReconnectingBorrowerIT {
         assertThatThrownBy(jedis::ping).isInstanceOf(JedisConnectionException.class);
 
         jedis.disconnect();
+        jedis.connect();
 
-        assertThatThrownBy(jedis::connect)
-            .isInstanceOf(JedisConnectionException.class)
-            .hasMessageEndingWith(REMEDY);
-        assertThatThrownBy(jedis::ping).hasMessageEndingWith(REMEDY);
-      }
-      try (Jedis another = pool.getResource()) {
-        assertThat(another.ping()).isEqualTo("PONG");
+        assertThat(jedis.ping()).isEqualTo("PONG");
+        assertThat(pool.getNumActive()).isOne();
       }
     }
   }
 
   @Test
-  void otherConnectionsDoNotNameThatRemedy() {
+  void aBorrowedConnectionStaysClosed() {
     try (RedisFailover failover =
             RedisFailover.builder().nodes(server.address()).staticNodes().build();
         Connection connection = failover.redisClient().getPool().getResource()) {

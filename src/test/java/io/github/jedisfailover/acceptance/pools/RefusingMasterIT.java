@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
@@ -16,7 +15,6 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,7 +107,7 @@ class RefusingMasterIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"COMMAND", "JEDIS_POOL"})
+  @EnumSource(names = {"COMMAND", "POOL_OBJECT"})
   void aNewTopologyWakesTheCallers(CallKind kind) throws Exception {
     try (CallKind.Client client = kind.open(stage, counting, NO_RETRY_IN_TIME)) {
       refuseAndCloseConnections();
@@ -137,7 +135,7 @@ class RefusingMasterIT {
   @Test
   void aSleepingCallerGetsAConnectionThatIsStillOpen() throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.settings(NO_RETRY_IN_TIME))) {
-      AbstractTransaction holder = redis.transaction(false);
+      AbstractTransaction holder = FaultStage.holdConnection(redis);
       refuseNewConnections();
       Future<Long> call = stage.callers.submit(() -> redis.incr("n"));
       stage.callers.stayBlocked(call);
@@ -145,24 +143,6 @@ class RefusingMasterIT {
       holder.close();
 
       assertThat(Waits.resultOf(call)).isOne();
-    }
-  }
-
-  @Test
-  void aSleepingBorrowerGetsAJedisThatIsStillOpen() throws Exception {
-    Map<String, String> settings = Map.of("retry.initialBackoff", "10s", "retry.maxBackoff", "10s");
-    try (JedisFailoverPool pool = stage.pool(b -> b.settings(settings))) {
-      Jedis holder = pool.getResource();
-      refuseNewConnections();
-      Future<Jedis> borrower = stage.callers.submit(pool::getResource);
-      stage.callers.stayBlocked(borrower);
-
-      holder.close();
-
-      // This limit ends before the backoff, after which the borrower would succeed in any case.
-      try (Jedis jedis = borrower.get(5, TimeUnit.SECONDS)) {
-        assertThat(jedis.incr("n")).isOne();
-      }
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.SharedCounts;
@@ -50,12 +49,8 @@ class SharedCallsThroughFaultsIT {
                 .serverArguments("--repl-backlog-size", "64mb")
                 .start();
         RedisFailoverClient client =
-            redis
-                .clientBuilder()
-                .sharedConnections(SharedConnections.ON)
-                .poolConfig(pool)
-                .metrics(counts)
-                .build()) {
+            redis.clientBuilder().poolConfig(pool).metrics(counts).build()) {
+
       IntStream.range(0, CheckedCaller.CONSTANTS)
           .forEach(i -> client.set("constant:" + i, "constant:" + i));
       redis.awaitReplicasInSync();

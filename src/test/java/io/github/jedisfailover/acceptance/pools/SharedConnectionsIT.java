@@ -7,14 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
-import io.github.jedisfailover.acceptance.fixture.Workload;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.Leaks;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Threads;
@@ -64,12 +62,7 @@ class SharedConnectionsIT {
     pool.setMaxTotal(POOL);
     redis =
         stage.client(
-            b ->
-                more.accept(
-                    b.sharedConnections(SharedConnections.ON)
-                        .readFrom(ReadFrom.MASTER)
-                        .poolConfig(pool)
-                        .metrics(counts)));
+            b -> more.accept(b.readFrom(ReadFrom.MASTER).poolConfig(pool).metrics(counts)));
     share();
   }
 
@@ -122,7 +115,8 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void aFailoverLeavesTheSentWriteUnknownAndCompletesQueuedWrites() throws Exception {
+  @NeedsRedis7("PEXPIRETIME")
+  void aFailoverRetriesTheSentWriteAndCompletesQueuedWrites() throws Exception {
     start();
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
     assertThat(redis.dump())
@@ -131,14 +125,16 @@ class SharedConnectionsIT {
 
     stage.switchToOne();
 
-    assertThat(failures(calls)).hasSize(1).hasOnlyElementsOfType(OutcomeUnknownException.class);
-    assertThat(redis.get("n")).isEqualTo("" + (CALLERS - 1));
+    assertThat(failures(calls)).isEmpty();
+    assertThat(redis.get("n")).isEqualTo("" + CALLERS);
     share();
   }
 
   @Test
+  @NeedsRedis7("PEXPIRETIME")
   void aWriteThatAKilledMasterNeverReadIsRetried() throws Exception {
     start();
+    stage.syncReplicas();
     freezeMaster();
     Future<Long> call = stage.callers.submit(() -> redis.incr("n"));
     stage.callers.stayBlocked(call);
@@ -150,13 +146,12 @@ class SharedConnectionsIT {
     assertThat(Waits.resultOf(call)).isEqualTo(1);
   }
 
-  /** The connection reset proves only that the later request was not read. */
   @Test
-  void aWriteThatAKilledMasterHadReadHasAnUnknownOutcome() throws Exception {
+  void aWriteWithoutAMarkerThatAKilledMasterHadReadHasAnUnknownOutcome() throws Exception {
     start();
     awaitStableSharing();
     stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
-    Future<Long> write = stage.callers.submit(() -> redis.incr("n"));
+    Future<Long> write = stage.callers.submit(() -> redis.publish("news", "x"));
     await().until(() -> stage.master.info("clients").get("blocked_clients").equals("1"));
     stage.master.freeze();
     stage.callers.stayBlocked(stage.callers.submit(() -> redis.get("k")));
@@ -271,12 +266,12 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void aWriteToAFrozenServerFailsWithASocketTimeoutAndSharingResumes() {
+  void aWriteWithoutAMarkerToAFrozenServerFailsWithASocketTimeoutAndSharingResumes() {
     start(
         b -> b.clientConfig(DefaultJedisClientConfig.builder().socketTimeoutMillis(1_500).build()));
     freezeMaster();
 
-    assertThatThrownBy(() -> redis.incr("n"))
+    assertThatThrownBy(() -> redis.publish("news", "x"))
         .isInstanceOf(OutcomeUnknownException.class)
         .hasRootCauseInstanceOf(SocketTimeoutException.class);
 
@@ -318,16 +313,12 @@ class SharedConnectionsIT {
         new CommandObject<>(
                 new CommandArguments(Protocol.Command.GET).key("k"), BuilderFactory.STRING)
             .withPreProcessHook(connection -> prepared.incrementAndGet());
-    long before = counts.shared();
 
-    redis.executeCommand(hooked);
-    redis.hgetAll("hash");
-    redis.lpop("list", 2);
-    redis.eval("return 1");
-    redis.set("large", "x".repeat(10_000));
-    redis.get("large");
-
-    assertThat(counts.shared()).isEqualTo(before);
+    assertThat(counts.shares(() -> redis.executeCommand(hooked))).isFalse();
+    assertThat(counts.shares(() -> redis.keys("*"))).isFalse();
+    assertThat(counts.shares(() -> redis.sort("list"))).isFalse();
+    assertThat(counts.shares(() -> redis.set("large", "y".repeat(40_000)))).isFalse();
+    assertThat(counts.shares(() -> redis.get("large"))).isFalse();
     assertThat(prepared).hasValue(1);
   }
 
@@ -379,41 +370,35 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void autoSharesWhileThePoolIsTooSmall() {
+  void onAndAutoMultiplexTheSameCallsAsAll() {
     start();
-    redis.settings().change("sharedConnections", "auto");
-    assertThat(counts.shares(() -> redis.get("k"))).isFalse();
-    long before = counts.shared();
+    for (String name : List.of("on", "auto")) {
+      redis.settings().change("sharedConnections", name);
 
-    stage.master.slow(Duration.ofMillis(10));
-    try (Workload crowd = Workload.start("crowd", CALLERS, (thread, turn) -> redis.get("k"))) {
-      await().until(() -> counts.shared() > before + 100);
-      assertThat(crowd.failures()).isEmpty();
+      counts.repeatUntilShared(() -> redis.get("k"));
+      counts.repeatUntilShared(() -> redis.eval("return 1"));
+      counts.repeatUntilShared(() -> redis.hgetAll("hash"));
     }
-    await().until(() -> !counts.shares(() -> redis.get("k")));
-  }
-
-  private void startReplicated(Duration copyTimeout) {
-    stage.source.promise = new WritePromise(1, "");
-    start(b -> b.durability(Durability.REPLICATED).copyTimeout(copyTimeout));
   }
 
   @Test
-  void replicatedWritesShareWaitCommands() throws Exception {
-    startReplicated(Duration.ofSeconds(10));
-    List<Future<Long>> calls = incrementsAtAFrozenMaster();
+  void replicatedWritesShareOffsetQueries() throws Exception {
+    start();
+    try (OffsetQueries queries = new OffsetQueries(stage.master)) {
+      List<Future<Long>> calls = incrementsAtAFrozenMaster();
 
-    stage.master.thaw();
+      stage.master.thaw();
 
-    assertThat(failures(calls)).isEmpty();
-    assertThat(stage.master.calls("wait") - stage.master.calls("set"))
-        .isBetween((long) CALLERS / POOL, CALLERS / 2L);
+      assertThat(failures(calls)).isEmpty();
+      assertThat(queries.count()).isBetween(1L, CALLERS / 2L);
+    }
     assertThat(redis.get("n")).isEqualTo("" + CALLERS);
   }
 
   @Test
   void noWriteOfAnUnreplicatedBatchIsAcknowledged() throws Exception {
-    startReplicated(Duration.ofSeconds(1));
+    stage.source.promise = new WritePromise(1, "");
+    start(b -> b.copyTimeout(Duration.ofSeconds(1)));
     awaitStableSharing();
     stage.one.freeze();
     stage.two.freeze();

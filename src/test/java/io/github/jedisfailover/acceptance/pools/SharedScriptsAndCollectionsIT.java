@@ -9,9 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
-import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
@@ -59,10 +57,7 @@ class SharedScriptsAndCollectionsIT {
         stage.client(
             b ->
                 more.accept(
-                    b.sharedConnections(SharedConnections.ALL)
-                        .consistency(Consistency.EVENTUAL)
-                        .readFrom(ReadFrom.MASTER)
-                        .metrics(counts)));
+                    b.consistency(Consistency.EVENTUAL).readFrom(ReadFrom.MASTER).metrics(counts)));
   }
 
   private void startWithOneReplica(Map<String, String> settings) {
@@ -82,7 +77,7 @@ class SharedScriptsAndCollectionsIT {
                 counts.shares(() -> redis.eval(INCREMENT, 1, "warm"))
                     && counts.shares(() -> redis.incr("warm"))
                     && counts.shares(() -> redis.get("warm"))
-                    && counts.shares(() -> redis.hkeys("none")));
+                    && counts.shares(() -> redis.smembers("none")));
   }
 
   private <T> Future<T> blocked(Callable<T> call) {
@@ -137,17 +132,17 @@ class SharedScriptsAndCollectionsIT {
         .pollInterval(Duration.ofMillis(5))
         .until(
             () -> {
-              reads.add(stage.callers.submit(() -> redis.hvals("hash")));
+              reads.add(stage.callers.submit(() -> redis.lrange("list", 0, -1)));
               return reads.size() >= CALLERS;
             });
 
-    await("all but the first batch").until(() -> stage.master.calls("hvals") > CALLERS * 3 / 4);
+    await("all but the first batch").until(() -> stage.master.calls("lrange") > CALLERS * 3 / 4);
     stage.one.thaw();
 
     for (Future<List<String>> read : reads) {
       assertThat(Waits.resultOf(read)).isEmpty();
     }
-    assertThat(runs("hvals")).isEqualTo(CALLERS);
+    assertThat(runs("lrange")).isEqualTo(CALLERS);
   }
 
   /** The master has no probe here, so the second read stays queued until the first times out. */
@@ -226,7 +221,7 @@ class SharedScriptsAndCollectionsIT {
     assertThat(counts.shares(() -> assertThat(redis.hgetAll("large")).hasSize(1))).isTrue();
 
     assertThat(runs("hgetall")).isEqualTo(1);
-    counts.repeatUntilShared(() -> redis.hkeys("none"));
+    counts.repeatUntilShared(() -> redis.smembers("none"));
     assertThat(counts.shares(() -> redis.hgetAll("large"))).isFalse();
   }
 
@@ -374,7 +369,8 @@ class SharedScriptsAndCollectionsIT {
 
   @Test
   @Tag("gate")
-  void aFailoverLeavesTheSentScriptUnknownAndRunsTheQueuedOneOnce() throws Exception {
+  @NeedsRedis7("PEXPIRETIME")
+  void aFailoverRunsTheSentScriptAndTheQueuedOneOnce() throws Exception {
     start(b -> {});
     awaitSharing();
     stage.master.freeze();
@@ -383,10 +379,9 @@ class SharedScriptsAndCollectionsIT {
 
     stage.switchToOne();
 
-    assertThatThrownBy(() -> Waits.resultOf(sent))
-        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(Waits.resultOf(sent)).isEqualTo(1L);
     assertThat(Waits.resultOf(queued)).isEqualTo(1L);
-    assertThat(redis.mget("sent", "queued")).containsExactly(null, "1");
+    assertThat(redis.mget("sent", "queued")).containsExactly("1", "1");
   }
 
   @Test
@@ -410,43 +405,39 @@ class SharedScriptsAndCollectionsIT {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED).consistency(Consistency.FOLLOWING));
     for (int i = 0; i < 2_000; i++) {
       redis.eval("redis.call('hset', KEYS[1], 'f', ARGV[1])", 1, "hash", "v" + i);
-      assertThat(redis.hvals("hash")).containsExactly("v" + i);
+      assertThat(redis.hgetAll("hash")).isEqualTo(Map.of("f", "v" + i));
     }
 
-    long before = runs("hvals") - stage.master.calls("hvals");
+    long before = runs("hgetall") - stage.master.calls("hgetall");
     await()
         .pollInSameThread()
         .until(
             () ->
-                counts.shares(() -> redis.hvals("hash"))
-                    && runs("hvals") - stage.master.calls("hvals") > before);
+                counts.shares(() -> redis.hgetAll("hash"))
+                    && runs("hgetall") - stage.master.calls("hgetall") > before);
   }
 
   /** A late reply holds further writes back, so they are queued first and then sent together. */
   @ParameterizedTest(name = "limit {0}")
   @ValueSource(ints = {2, CALLERS})
   void theWriteLimitIsIndependentOfThePoolSize(int limit) throws Exception {
-    stage.source.promise = new WritePromise(1, "");
-    start(
-        b ->
-            b.durability(Durability.REPLICATED)
-                .copyTimeout(Duration.ofSeconds(10))
-                .sharedWriteLimit(limit));
-    awaitSharing();
-    long waits = stage.master.calls("wait");
-    stage.master.freeze();
-    blocked(() -> redis.incr("n"));
-    List<Future<Long>> calls =
-        IntStream.range(0, CALLERS)
-            .mapToObj(i -> stage.callers.submit(() -> redis.incr("n")))
-            .toList();
-    counts.awaitQueued(CALLERS);
+    start(b -> b.sharedWriteLimit(limit));
+    try (OffsetQueries queries = new OffsetQueries(stage.master)) {
+      awaitSharing();
+      stage.master.freeze();
+      blocked(() -> redis.incr("n"));
+      List<Future<Long>> calls =
+          IntStream.range(0, CALLERS)
+              .mapToObj(i -> stage.callers.submit(() -> redis.incr("n")))
+              .toList();
+      counts.awaitQueued(CALLERS);
 
-    stage.master.thaw();
+      stage.master.thaw();
 
-    for (Future<Long> call : calls) {
-      Waits.resultOf(call);
+      for (Future<Long> call : calls) {
+        Waits.resultOf(call);
+      }
+      assertThat(queries.count()).isEqualTo(1 + CALLERS / limit);
     }
-    assertThat(stage.master.calls("wait") - waits).isEqualTo(1 + CALLERS / limit);
   }
 }

@@ -54,7 +54,7 @@ class SlowConnectionsIT {
     AtomicBoolean armed = new AtomicBoolean();
     Supplier<RedisCredentials> login =
         () -> {
-          if (armed.getAndSet(false)) {
+          if (armed.get()) {
             if (lease) {
               stage.source.leaseNanos = 0;
             } else {
@@ -105,7 +105,10 @@ class SlowConnectionsIT {
         Response<Long> orders = pipeline.incr("orders");
         Future<Throwable> sync = stage.callers.submit(() -> catchThrowable(pipeline::sync));
         await().until(() -> stage.master.calls("incr") == 1);
+        stage.syncReplicas();
 
+        stage.one.promote();
+        stage.master.replicaOf(stage.one);
         stage.source.say(
             List.of(NodeView.master(stage.one.address()), NodeView.replica(proxy.address())));
 

@@ -23,6 +23,8 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Checks calls to nodes that are slow or whose connection pools are exhausted. */
 class SlowNodesAndFullPoolsIT {
+  private static final String LARGE = "x".repeat(10_000); // It is never multiplexed.
+
   private static final String HALF_A_SECOND =
       """
       local start = redis.call('TIME')
@@ -126,14 +128,15 @@ class SlowNodesAndFullPoolsIT {
     try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
       try (AbstractTransaction open = redis.transaction(false)) {
         open.get("key");
-        assertThatThrownBy(() -> redis.set("key", "value"))
+        assertThatThrownBy(() -> redis.set("key", LARGE))
             .isInstanceOf(PoolExhaustedException.class)
             .hasMessageContaining("1 in use");
-        assertThatThrownBy(redis::multi).isInstanceOf(PoolExhaustedException.class);
+        assertThatThrownBy(() -> redis.transact(t -> t.set("key", LARGE)))
+            .isInstanceOf(PoolExhaustedException.class);
         assertThatThrownBy(() -> redis.pipelined().set("key", "value").get())
             .isInstanceOf(IllegalStateException.class);
       }
-      redis.set("key", "value");
+      redis.set("key", LARGE);
       assertThat(stage.source.hints).isEmpty();
     }
   }
@@ -142,11 +145,11 @@ class SlowNodesAndFullPoolsIT {
   @Test
   void maxWaitDoesNotLimitTheWaitForANewMaster() throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
-      redis.set("key", "value");
+      redis.set("key", LARGE);
       stage.syncReplicas();
       stage.master.freeze();
-      stage.callers.stayBlocked(stage.callers.submit(() -> redis.set("key", "hangs")));
-      Future<String> write = stage.callers.submit(() -> redis.set("key", "other"));
+      stage.callers.stayBlocked(stage.callers.submit(() -> redis.set("hangs", LARGE)));
+      Future<String> write = stage.callers.submit(() -> redis.set("other", LARGE));
       await("the end of the pool's wait").until(() -> !stage.source.hints.isEmpty());
       assertThat(write.isDone()).isFalse();
       stage.switchToOne();

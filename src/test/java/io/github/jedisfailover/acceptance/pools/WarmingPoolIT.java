@@ -31,6 +31,9 @@ import redis.clients.jedis.JedisPubSub;
 
 /** A call that the warm-up of a new master holds back has not met an exhausted pool. */
 class WarmingPoolIT {
+  /** Commands with such a large key are never multiplexed, so they need the pool. */
+  private static final String KEY = "n".repeat(10_000);
+
   private static final int POOL = 4;
 
   private final FaultStage stage = new FaultStage();
@@ -94,9 +97,9 @@ class WarmingPoolIT {
     switchOver(Map.of(setting, value, "warmTimeout", warmTimeout));
     List<Future<?>> calls =
         Stream.<Runnable>of(
-                () -> redis.incr("n"),
-                () -> redis.get("n"),
-                () -> redis.within(Waits.NEVER_EXPIRES).incr("n"),
+                () -> redis.incr(KEY),
+                () -> redis.get(KEY),
+                () -> redis.within(Waits.NEVER_EXPIRES).incr(KEY),
                 () -> redis.blpop(0.01, "none"),
                 this::pipeline,
                 this::transaction,
@@ -111,7 +114,7 @@ class WarmingPoolIT {
     for (Future<?> call : calls) {
       Waits.resultOf(call);
     }
-    assertThat(stage.one.command("GET", "n")).hasToString("4");
+    assertThat(stage.one.command("GET", KEY)).hasToString("4");
     assertThat(timeouts).hasValue(0);
   }
 
@@ -119,7 +122,7 @@ class WarmingPoolIT {
   void aShortDeadlineEndsTheWaitWithoutReportingExhaustion() {
     switchOver(Map.of("pool.maxWait", "10ms"));
 
-    assertThatThrownBy(() -> redis.within(Duration.ofMillis(100)).incr("n"))
+    assertThatThrownBy(() -> redis.within(Duration.ofMillis(100)).incr(KEY))
         .isInstanceOf(MasterUnavailableException.class)
         .hasStackTraceContaining("still being opened");
     assertThat(timeouts).hasValue(0);
@@ -130,7 +133,7 @@ class WarmingPoolIT {
     switchOver(Map.of("pool.maxWait", "10ms"));
     stage.one.freeze();
 
-    assertThatThrownBy(() -> redis.failingFast().incr("n"))
+    assertThatThrownBy(() -> redis.failingFast().incr(KEY))
         .isInstanceOf(MasterUnavailableException.class);
     assertThat(timeouts).hasValue(0);
   }
@@ -139,7 +142,7 @@ class WarmingPoolIT {
   @CsvSource({"pool.maxWait, 10ms", "pool.blockWhenExhausted, false"})
   void afterTheWarmUpAFullPoolFailsNewAndHeldCalls(String setting, String value) throws Exception {
     switchOver(Map.of(setting, value, "callTimeout", "10m"));
-    Callable<AbstractTransaction> borrow = () -> redis.transaction(false);
+    Callable<AbstractTransaction> borrow = () -> FaultStage.holdConnection(redis);
     List<Future<AbstractTransaction>> holders =
         Stream.generate(() -> stage.callers.submit(borrow)).limit(POOL + 1).toList();
     stage.callers.stayBlocked(holders.toArray(Future<?>[]::new));
@@ -147,7 +150,7 @@ class WarmingPoolIT {
     await().until(() -> holders.stream().allMatch(Future::isDone));
     await().until(() -> !isWarmUpRunning());
 
-    assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(PoolExhaustedException.class);
+    assertThatThrownBy(() -> redis.incr(KEY)).isInstanceOf(PoolExhaustedException.class);
 
     assertThat(timeouts).hasValue(2);
     List<Throwable> failures = new ArrayList<>();
@@ -169,13 +172,13 @@ class WarmingPoolIT {
 
   private void pipeline() {
     try (AbstractPipeline pipeline = redis.pipelined()) {
-      pipeline.incr("n");
+      pipeline.incr(KEY);
     }
   }
 
   private void transaction() {
     try (AbstractTransaction transaction = redis.multi()) {
-      transaction.incr("n");
+      transaction.incr(KEY);
       transaction.exec();
     }
   }

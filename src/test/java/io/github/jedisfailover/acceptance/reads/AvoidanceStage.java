@@ -78,7 +78,7 @@ final class AvoidanceStage implements AutoCloseable {
   }
 
   RedisFailoverClient electing(String name, Map<String, ?> settings, NodeAddress... nodes) {
-    return add(builder(name, nodes).election(ElectionMode.NODES).settings(settings));
+    return add(builder(name, nodes).settings(settings));
   }
 
   private RedisFailoverClient add(RedisFailoverClient.Builder builder) {

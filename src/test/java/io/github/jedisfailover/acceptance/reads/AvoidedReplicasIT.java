@@ -3,6 +3,7 @@ package io.github.jedisfailover.acceptance.reads;
 import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.awaitReplicas;
 import static io.github.jedisfailover.acceptance.reads.AvoidanceStage.share;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -143,7 +144,9 @@ class AvoidedReplicasIT {
         "while ARGV[1] == redis.call('INFO', 'server'):match('tcp_port:(%d+)') do end return 1";
     paused.command("CLIENT", "PAUSE", "600000", "WRITE");
     master.command("HSET", "hash", "field", "value");
-    there.evalReadonly(endless, List.of(), List.of("" + paused.port()));
+    // The other replica must acknowledge the writes, so it gets no retry.
+    assertThatThrownBy(() -> there.evalReadonly(endless, List.of(), List.of("" + paused.port())))
+        .hasMessageContaining("timed out");
     await().until(() -> isBusy(paused));
     paused.command("SCRIPT", "KILL");
     await().until(() -> !isBusy(paused));

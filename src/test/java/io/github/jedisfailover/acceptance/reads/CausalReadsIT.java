@@ -8,6 +8,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.testing.RedisNode;
@@ -157,7 +158,10 @@ class CausalReadsIT {
     }
   }
 
-  /** The client cannot read offsets, so the master serves its reads for a while after a write. */
+  /**
+   * The client cannot read offsets, so the master serves its reads for a while after a write. Only
+   * {@code async} permits such a user.
+   */
   @Test
   void aUserWithoutInfoPermissionReadsItsOwnWrites() throws Exception {
     try (ReplicatedRedis redis = redis(true)) {
@@ -167,7 +171,10 @@ class CausalReadsIT {
       DefaultJedisClientConfig shop =
           DefaultJedisClientConfig.builder().user("shop").password("secret").build();
       try (RedisFailoverClient client =
-          OptionalCache.apply(redis.clientBuilder()).clientConfig(shop).build()) {
+          OptionalCache.apply(redis.clientBuilder())
+              .clientConfig(shop)
+              .durability(Durability.ASYNC)
+              .build()) {
         Door door = PreloadingDoor.of(client);
         assertThat(Programs.LOCK.wrong(door, door, "", OPERATIONS)).isZero();
         assertThat(Programs.QUEUE.wrong(door, door, "", OPERATIONS)).isZero();
@@ -175,7 +182,10 @@ class CausalReadsIT {
     }
   }
 
-  /** The other replica reports its offset and serves reads once it has caught up. */
+  /**
+   * The other replica reports its offset and serves reads once it has caught up. Only {@code async}
+   * permits such a user.
+   */
   @Test
   void aReplicaThatDeniesInfoDoesNotPreventReadsFromTheOtherReplica() {
     try (ReplicatedRedis redis = redis(false)) {
@@ -186,7 +196,10 @@ class CausalReadsIT {
       DefaultJedisClientConfig shop =
           DefaultJedisClientConfig.builder().user("shop").password("secret").build();
       try (RedisFailoverClient client =
-          OptionalCache.apply(redis.clientBuilder()).clientConfig(shop).build()) {
+          OptionalCache.apply(redis.clientBuilder())
+              .clientConfig(shop)
+              .durability(Durability.ASYNC)
+              .build()) {
         RedisNode other = redis.replicas().get(1);
         long before = other.calls("get");
         for (int i = 0; i < OPERATIONS; i++) {

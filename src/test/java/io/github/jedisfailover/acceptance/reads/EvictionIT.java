@@ -245,7 +245,7 @@ class EvictionIT {
           RedisFailoverClient.builder()
               .nodes(node.address())
               .clientConfig(tls.client().build())
-              .settings(Map.of("preset", "standard", "cache.enabled", "true"))
+              .settings(Map.of("cache.enabled", "true"))
               .build()) {
         readUntilTouched(redis, "key", node);
       }
@@ -298,7 +298,8 @@ class EvictionIT {
       } finally {
         stage.master.thaw();
       }
-      await().until(() -> !hasThread() && connections("info").isEmpty());
+      // Only the connection for the master's replication offset remains.
+      await().until(() -> !hasThread() && connections("info").size() == 1);
       redis.get("early");
       assertThat(stage.master.calls("touch")).isZero();
       policy(stage.master, "allkeys-lfu");

@@ -9,6 +9,7 @@ import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -54,12 +55,32 @@ class HashOrderIT {
     }
   }
 
-  private static void readHash(UnifiedJedis redis, String key) {
+  @ParameterizedTest
+  @ValueSource(strings = {"replicaPreferred", "any"})
+  void theMasterServesTheListsOfFieldsAndValuesWhileItResponds(String policy) {
+    try (RedisFailoverClient redis = client(policy)) {
+      Runnable reads = () -> IntStream.range(0, 12).forEach(i -> readLists(redis, "hash:" + i));
+      assertThat(nodesOf(reads)).containsExactly(stage.master);
+
+      stage.master.kill();
+
+      assertThat(nodesOf(reads)).containsExactly(stage.one, stage.two);
+    }
+  }
+
+  private static void readLists(UnifiedJedis redis, String key) {
     redis.hkeys(key);
-    redis.hvals(key.getBytes(StandardCharsets.UTF_8));
+    redis.hvals(key);
+    try (AbstractPipeline pipeline = redis.pipelined()) {
+      pipeline.hvals(key);
+    }
+  }
+
+  private static void readHash(UnifiedJedis redis, String key) {
+    redis.hgetAll(key.getBytes(StandardCharsets.UTF_8));
     redis.hgetAll(key);
     redis.executeCommand(
-        new CommandArguments(() -> "hvals".getBytes(StandardCharsets.UTF_8)).add(key));
+        new CommandArguments(() -> "hgetall".getBytes(StandardCharsets.UTF_8)).add(key));
   }
 
   @Test
@@ -82,7 +103,7 @@ class HashOrderIT {
       Runnable pipeline =
           () -> {
             try (AbstractPipeline reads = redis.pipelined()) {
-              reads.hvals("hash");
+              reads.hgetAll("hash");
             }
           };
       for (Runnable read : List.of(pipeline, () -> redis.hget("hash", "field"))) {
@@ -93,8 +114,15 @@ class HashOrderIT {
 
   @Test
   void aThreadWithMonotonicReadsStaysWithItsReplica() {
-    try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.MONOTONIC))) {
-      assertThat(nodesOf(() -> IntStream.range(0, 20).forEach(i -> redis.hvals("user:" + i))))
+    SharedCounts counts = new SharedCounts();
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.consistency(Consistency.MONOTONIC).metrics(counts))) {
+      // A connection that opens after a read may lead to a restarted server, so the master can
+      // serve
+      // the next read. The shared connection opens during the first reads.
+      counts.repeatUntilShared(() -> redis.hgetAll("first"));
+
+      assertThat(nodesOf(() -> IntStream.range(0, 20).forEach(i -> redis.hgetAll("user:" + i))))
           .hasSize(1);
     }
   }
@@ -102,10 +130,10 @@ class HashOrderIT {
   @Test
   void theOtherReplicaIsTheFallback() {
     try (RedisFailoverClient redis = client("replicaPreferred")) {
-      RedisNode own = nodesOf(() -> redis.hvals("hash")).get(0);
+      RedisNode own = nodesOf(() -> redis.hgetAll("hash")).get(0);
       own.kill();
 
-      assertThat(nodesOf(() -> redis.hvals("hash")))
+      assertThat(nodesOf(() -> redis.hgetAll("hash")))
           .containsExactly(own.equals(stage.one) ? stage.two : stage.one);
     }
   }

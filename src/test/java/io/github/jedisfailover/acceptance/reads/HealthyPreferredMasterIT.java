@@ -15,7 +15,10 @@ import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +89,7 @@ class HealthyPreferredMasterIT {
         .pollInSameThread()
         .untilAsserted(
             () -> {
-              int queries = proxy.exchanges("INFO").size();
+              long queries = queriesBesideCommands();
               int pings = proxy.exchanges("PING").size();
               for (int i = 0; i < 200; i++) {
                 redis.set("price:" + i, "7");
@@ -96,10 +99,24 @@ class HealthyPreferredMasterIT {
               assertThat(redis.hgetAll("absent")).isEmpty();
               assertThat(redis.get("own")).isEqualTo("own");
               assertThat(proxy.exchanges("PING").size()).as("PING commands").isEqualTo(pings);
-              assertThat(proxy.exchanges("INFO").size()).as("INFO commands").isEqualTo(queries);
+              assertThat(queriesBesideCommands())
+                  .as("INFO commands, of which each write needs one")
+                  .isEqualTo(queries + 200);
             });
 
     assertThat(readsAtReplicas()).isZero();
+  }
+
+  /** The client also queries the master each second, on a connection without commands. */
+  private long queriesBesideCommands() {
+    Set<Integer> used =
+        Stream.of("SET", "GET", "HGETALL")
+            .flatMap(command -> proxy.exchanges(command).stream())
+            .map(exchange -> exchange.request().connection())
+            .collect(Collectors.toSet());
+    return proxy.exchanges("INFO").stream()
+        .filter(exchange -> used.contains(exchange.request().connection()))
+        .count();
   }
 
   /** Opens the client. It writes the key {@code own}, and another program {@code foreign}. */

@@ -132,7 +132,6 @@ class HealthyReplicasIT {
       try (RedisFailoverClient client =
           RedisFailoverClient.builder()
               .nodes(Stream.of(nodes).map(NodeAddress::parse).toArray(NodeAddress[]::new))
-              .election(ElectionMode.NODES)
               .build()) {
         ServingJvm.serve(request -> Boolean.toString(ElectionStage.leads(client)));
       }

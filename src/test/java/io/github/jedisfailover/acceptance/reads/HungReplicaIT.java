@@ -31,7 +31,7 @@ class HungReplicaIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"QUICK, off", "QUICK, on", "PIPELINE, off"})
+  @CsvSource({"QUICK, off", "QUICK, all", "PIPELINE, all"})
   void readsMoveToOtherNodesAndReturn(ReadKind read, String shared) throws Exception {
     try (RedisFailoverClient redis =
         client(Map.of("sharedConnections", shared, "retry.maxAttempts", 1))) {

@@ -9,6 +9,7 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.AvoidingSource;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
@@ -78,7 +79,7 @@ class LastChoiceReadsIT {
             ReadFrom.REPLICA.near("avoided", avoided.address()::equals),
             ReadFrom.REPLICA.within(Duration.ofSeconds(5)),
             ReadFrom.REPLICA_PREFERRED.withinBytes(1_000_000));
-    for (String consistency : List.of("eventual", "following", "monotonic")) {
+    for (String consistency : List.of("eventual", "following", "monotonic", "strong")) {
       for (ReadFrom policy : policies) {
         try (RedisFailoverClient redis = client(policy, Map.of("consistency", consistency));
             FailoverSession session = redis.session()) {
@@ -167,7 +168,9 @@ class LastChoiceReadsIT {
   })
   void itServesWhileTheOthersAreDown(String text, boolean frozen) {
     ReadFrom policy = ReadFrom.parse(text);
-    try (RedisFailoverClient redis = client(policy, Map.of("socketTimeout", "700ms"));
+    // A strong read needs two of the three nodes.
+    Map<String, String> settings = Map.of("socketTimeout", "700ms", "consistency", "following");
+    try (RedisFailoverClient redis = client(policy, settings);
         JedisFailoverPool pool = pool(policy)) {
       List<Supplier<String>> reads =
           List.of(() -> redis.get(KEY), () -> pipelined(redis), () -> borrowed(pool));
@@ -217,7 +220,7 @@ class LastChoiceReadsIT {
 
   @ParameterizedTest(name = "frozen: {0}")
   @ValueSource(booleans = {false, true})
-  void aReplicaThatLacksAWriteOfTheLostMasterComesBeforeIt(boolean frozen) {
+  void itServesIfOnlyItHasAnAcknowledgedWriteOfTheLostMaster(boolean frozen) {
     try (RedisFailoverClient redis = client(ReadFrom.REPLICA_PREFERRED, Map.of())) {
       healthy.command("CLIENT", "PAUSE", "600000", "WRITE");
       redis.set("other", "value");
@@ -225,7 +228,7 @@ class LastChoiceReadsIT {
       assertThat(names(() -> redis.get(KEY))).containsOnly(MASTER);
       stop(stage.master, frozen);
 
-      assertThat(names(() -> redis.get(KEY))).containsOnly(HEALTHY);
+      assertThat(names(() -> redis.get(KEY))).containsOnly(AVOIDED);
     }
   }
 
@@ -333,6 +336,7 @@ class LastChoiceReadsIT {
         b ->
             b.source(source)
                 .readFrom(policy)
+                .consistency(Consistency.FOLLOWING)
                 .settings(Map.of("socketTimeout", "700ms", "callTimeout", "20s")));
   }
 }

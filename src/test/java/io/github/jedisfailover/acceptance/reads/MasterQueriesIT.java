@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
@@ -25,7 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.params.SetParams;
 
-/** Reads that fall back to the master add few commands there, and keep their protection. */
+/**
+ * With {@code following}, reads that fall back to the master add few commands there, and keep their
+ * protection.
+ */
 @NullMarked
 class MasterQueriesIT {
   private static final int READS = 3_000;
@@ -41,7 +45,7 @@ class MasterQueriesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"off", "on"})
+  @ValueSource(strings = {"off", "all"})
   void queriesThatMoveNoReadsAreLimitedByTime(String shared) {
     try (RedisFailoverClient redis = client(shared)) {
       long before = queries();
@@ -49,7 +53,7 @@ class MasterQueriesIT {
 
       readUnderLocks(redis, READS);
 
-      long added = queries() - before;
+      long added = queries() - before - READS; // Each lock has its own offset query.
       long intervals = Duration.ofNanos(System.nanoTime() - start).toMillis() / 40;
       assertThat(added).isLessThan(FREE_QUERIES + intervals + READS / 100);
     }
@@ -57,7 +61,7 @@ class MasterQueriesIT {
 
   @Test
   void readsReturnToTheReplicasWhenTheWritesEnd() {
-    try (RedisFailoverClient redis = client("off")) {
+    try (RedisFailoverClient redis = client()) {
       readUnderLocks(redis, READS);
       stage.syncReplicas();
 
@@ -73,7 +77,7 @@ class MasterQueriesIT {
 
   /** The socket timeout outlasts the test, and most of these reads carry no query. */
   @ParameterizedTest
-  @CsvSource({"off, QUICK", "on, QUICK", "off, PIPELINE"})
+  @CsvSource({"off, QUICK", "all, QUICK", "all, PIPELINE"})
   void readsLeaveAFrozenMasterDuringTheBackoff(String shared, ReadKind read) throws Exception {
     try (RedisFailoverClient redis = client(shared)) {
       FaultStage.warmUp(redis, 8);
@@ -100,7 +104,7 @@ class MasterQueriesIT {
     try (TcpServer proxy = new TcpServer(this::relayWithStalls)) {
       stage.source.say(
           List.of(NodeView.master(proxy.address()), NodeView.replica(stage.one.address())));
-      try (RedisFailoverClient redis = client("off")) {
+      try (RedisFailoverClient redis = client()) {
         for (int i = 0; i < 5; i++) {
           readUnderLocks(redis, 500);
           redis.set("large", value);
@@ -117,7 +121,7 @@ class MasterQueriesIT {
   /** A message can come from a replica of the next master, so the role matters after it. */
   @Test
   void aReadAfterAMessageChecksTheRoleDuringTheBackoff() {
-    try (RedisFailoverClient redis = client("off")) {
+    try (RedisFailoverClient redis = client()) {
       JedisPubSub listener =
           new JedisPubSub() {
             @Override
@@ -140,9 +144,19 @@ class MasterQueriesIT {
     }
   }
 
+  private RedisFailoverClient client() {
+    return client(Map.of());
+  }
+
   private RedisFailoverClient client(String shared) {
-    Map<String, Object> settings = Map.of("sharedConnections", shared, "cache.enabled", "false");
-    RedisFailoverClient redis = stage.client(builder -> builder.settings(settings));
+    return client(Map.of("sharedConnections", shared));
+  }
+
+  private RedisFailoverClient client(Map<String, String> settings) {
+    RedisFailoverClient redis =
+        stage.client(
+            builder ->
+                builder.withoutCache().consistency(Consistency.FOLLOWING).settings(settings));
     redis.set("cart", "full");
     return redis;
   }

@@ -37,11 +37,12 @@ class ModuleReadsIT {
           "TOPK.LIST", "exists",
           "TDIGEST.QUANTILE", "sunion",
           "TS.RANGE", "sinter",
+          "VSIM", "touch",
           "JSON.GET", "sdiff",
           "BF.EXISTS", "pfcount");
   private static final String SEARCH = "FT.SEARCH";
   private static final List<String> DIFFERING =
-      List.of(SEARCH, "TOPK.LIST", "TDIGEST.QUANTILE", "TS.RANGE");
+      List.of(SEARCH, "TOPK.LIST", "TDIGEST.QUANTILE", "TS.RANGE", "VSIM");
 
   private final RedisServers servers = RedisServers.open();
   private RedisGroup group;

@@ -42,8 +42,15 @@ class MonotonicReadsIT {
   }
 
   @Test
-  void defaultReadsMayReturnAnOlderValueThanBefore() {
+  void defaultReadsNeverReturnAnOlderValueThanBefore() {
     try (RedisFailoverClient redis = stage.client()) {
+      assertThat(reads(OptionalCache.bypass(redis))).containsOnly("2");
+    }
+  }
+
+  @Test
+  void followingReadsMayReturnAnOlderValueThanBefore() {
+    try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.FOLLOWING))) {
       assertThat(reads(OptionalCache.bypass(redis))).containsSubsequence("2", "1");
     }
   }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.OptionalCache;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
@@ -31,7 +32,7 @@ class OrphanedReplicasIT {
 
   /** The master's last replication offset can no longer be queried. */
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void upToDateReplicasServeTheLastWriteAfterTheMasterCrashes(SharedConnections sharing) {
     try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(sharing))) {
       UnifiedJedis eager = redis.failingFast();
@@ -49,10 +50,13 @@ class OrphanedReplicasIT {
     }
   }
 
-  /** A slow read is kept away from the master only if a replica is busy. */
+  /**
+   * A slow read is kept away from the master only if a replica is busy. Only {@code async}
+   * acknowledges a write that all replicas lack.
+   */
   @Test
   void aPotentiallySlowReadGoesToTheMasterIfAllReplicasAreBehind() {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = stage.client(b -> b.durability(Durability.ASYNC))) {
       stage.syncReplicas();
       for (int i = 0; i < 4; i++) {
         redis.hlen("hash"); // This connects to both replicas.

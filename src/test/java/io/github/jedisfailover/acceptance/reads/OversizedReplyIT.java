@@ -26,9 +26,9 @@ class OversizedReplyIT {
   @ParameterizedTest
   @CsvSource({
     "replicaPreferred, off, false",
-    "replicaPreferred, on, false",
-    "master, off, false",
-    "replicaPreferred, off, true"
+    "replicaPreferred, all, false",
+    "master, all, false",
+    "replicaPreferred, all, true"
   })
   void theReadEndsAfterAFewRuns(String policy, String shared, boolean pipelined) {
     List<RedisNode> nodes = List.of(stage.master, stage.one, stage.two);

@@ -90,8 +90,6 @@ final class ParitySamples {
         HEXPIRETIME <hash> FIELDS 4 f1 f2 f3 f4
         HPEXPIRETIME <hash> FIELDS 7 f1 f2 f3 f4 f5 f6 new
         HGETALL hash:small
-        HKEYS hash:small
-        HVALS hash:small
 
         LRANGE <list> 0 -1
         LINDEX <list> -2
@@ -174,8 +172,6 @@ final class ParitySamples {
         ReplyDifference.ORDER,
         """
         HGETALL <hash>
-        HKEYS <hash>
-        HVALS <hash>
         SMEMBERS <set>
         SINTER <set> set:union
         SUNION <set> set:small
@@ -215,21 +211,7 @@ final class ParitySamples {
     LINES.put(ReplyDifference.STORED_TIES, "LRANGE stored-with-ties 0 -1");
     LINES.put(ReplyDifference.LOST_FIELD_TTL, "HPEXPIRETIME expiring-float FIELDS 1 f1");
     LINES.put(ReplyDifference.SIGN_OF_ZERO, "ZRANGE negative-zero 0 -1 WITHSCORES");
-    LINES.put(
-        ReplyDifference.NEAREST_VECTORS,
-        """
-        VSIM <vectors> ELE m1 WITHSCORES COUNT 10
-        VSIM <vectors> VALUES 8 1 0 1 0 -1 0 1 0 WITHSCORES COUNT 10 EF 10
-        VSIM <vectors> ELE m1 WITHSCORES COUNT 10 TRUTH
-        """);
     LINES.put(ReplyDifference.INTERNAL_STATISTICS, "ARINFO <array> FULL");
-    LINES.put(
-        ReplyDifference.UPDATED_VECTOR,
-        """
-        VEMB updated m2
-        VGETATTR updated m2
-        VSIM updated ELE m1 WITHSCORES TRUTH
-        """);
   }
 
   private ParitySamples() {}

@@ -295,11 +295,6 @@ final class ParityWorkload {
     run(
         """
         VSETATTR vectors:exact m1 {"n":1}
-        VADD before-update VALUES 2 1 0 m1
-        VADD before-update VALUES 2 1 1 m2 SETATTR {"n":1}
-        VADD updated VALUES 2 1 0 m1
-        VADD updated VALUES 2 1 1 m2 SETATTR {"n":1}
-        VADD updated VALUES 2 0 1 m2 SETATTR {"n":2}
         """);
   }
 

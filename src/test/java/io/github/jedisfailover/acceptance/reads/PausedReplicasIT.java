@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -12,14 +13,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Reads see earlier writes while both replicas serve reads but apply no write. */
+/**
+ * Reads see earlier writes while both replicas serve reads but apply no write. Only {@code async}
+ * acknowledges such writes.
+ */
 @Tag("quick")
 class PausedReplicasIT {
   @ParameterizedTest(name = "in a session: {0}")
   @ValueSource(booleans = {false, true})
   void aReadAvoidsReplicasUntilTheyHaveTheWrite(boolean inSession) {
     try (FaultStage stage = new FaultStage();
-        RedisFailoverClient client = stage.client()) {
+        RedisFailoverClient client = stage.client(b -> b.durability(Durability.ASYNC))) {
       UnifiedJedis redis = inSession ? client.session() : client;
       List<RedisNode> replicas = List.of(stage.one, stage.two);
       redis.set("cart", "old");

@@ -10,6 +10,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
@@ -31,7 +32,10 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.params.SortingParams;
 
-/** Checks read consistency while the replicas answer reads but apply no writes. */
+/**
+ * Checks read consistency while the replicas answer reads but apply no writes. A client that writes
+ * meanwhile needs {@code async}.
+ */
 class ReadConsistencyIT {
   private static final String SLOW_GET =
       """
@@ -70,7 +74,7 @@ class ReadConsistencyIT {
 
   @Test
   void everyThreadObservesAWriteWithoutKeys() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = stage.client(b -> b.durability(Durability.ASYNC))) {
       redis.set("cached", "old");
       lagAfterReads(redis, "cached");
       OptionalCache.load(() -> redis.get("cached"));
@@ -84,7 +88,7 @@ class ReadConsistencyIT {
   @Test
   void aSortObservesTheKeysThatItDoesNotName() throws Exception {
     assumeRedis7();
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = stage.client(b -> b.durability(Durability.ASYNC))) {
       redis.rpush("ids", "1");
       redis.set("name:1", "old");
       lagAfterReads(redis, "ids");
@@ -132,10 +136,11 @@ class ReadConsistencyIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"OFF", "ALL"})
   void aSlowReadRunsOnceAndMakesNoReadStale(SharedConnections shared) throws Exception {
     assumeRedis7();
-    try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(shared))) {
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.durability(Durability.ASYNC).sharedConnections(shared))) {
       redis.set("order", "open");
       lagAfterReads(redis, "order");
       OptionalCache.load(() -> redis.get("order"));

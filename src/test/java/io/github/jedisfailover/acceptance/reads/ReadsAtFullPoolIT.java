@@ -5,17 +5,24 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.SharedConnections;
 import java.time.Duration;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
-/** A slow write holds the only connection to a healthy master, and the replicas lag. */
+/**
+ * A slow write holds the only pooled or the shared connection to a healthy master, and the replicas
+ * lag. Only {@code async} acknowledges a write that both replicas lack.
+ */
 @Tag("quick")
 class ReadsAtFullPoolIT {
   private final FaultStage stage = new FaultStage();
@@ -32,9 +39,12 @@ class ReadsAtFullPoolIT {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void aReadWaitsForTheMaster(Probe probe) throws Exception {
-    try (RedisFailoverClient redis = client();
+  @CsvSource({
+    "ANSWERED, ALL", "DENIED, ALL", "REJECTED_AT_MAXCLIENTS, ALL",
+    "ANSWERED, OFF", "DENIED, OFF", "REJECTED_AT_MAXCLIENTS, OFF"
+  })
+  void aReadWaitsForTheMaster(Probe probe, SharedConnections shared) throws Exception {
+    try (RedisFailoverClient redis = client(b -> b.sharedConnections(shared));
         Jedis admin =
             new Jedis(stage.master.address().host(), stage.master.port(), FaultStage.CONNECTIONS)) {
       redis.set("cart", "old");
@@ -65,7 +75,7 @@ class ReadsAtFullPoolIT {
   @ParameterizedTest
   @EnumSource(names = {"VARIABLE", "PIPELINE", "ITERATION"})
   void everyKindOfReadWaitsForAConnection(ReadKind kind) throws Exception {
-    try (RedisFailoverClient redis = client();
+    try (RedisFailoverClient redis = client(b -> {});
         Jedis admin =
             new Jedis(stage.master.address().host(), stage.master.port(), FaultStage.CONNECTIONS)) {
       stage.one.command("CLIENT", "PAUSE", "300000", "WRITE");
@@ -81,10 +91,15 @@ class ReadsAtFullPoolIT {
     }
   }
 
-  private RedisFailoverClient client() {
+  private RedisFailoverClient client(Consumer<RedisFailoverClient.Builder> more) {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(1);
-    return stage.client(builder -> builder.callTimeout(Duration.ofMinutes(1)).poolConfig(pool));
+    return stage.client(
+        b ->
+            more.accept(
+                b.durability(Durability.ASYNC)
+                    .callTimeout(Duration.ofMinutes(1))
+                    .poolConfig(pool)));
   }
 
   private static long connectionAttempts(Jedis admin) {

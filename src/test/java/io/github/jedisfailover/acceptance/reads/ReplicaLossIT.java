@@ -30,8 +30,8 @@ class ReplicaLossIT {
       try (reads) {
         await().until(() -> replica.calls("get") > 50 && other.calls("get") > 50);
         replica.kill();
-        long before = other.calls("get");
-        await().until(() -> other.calls("get") > before + 500);
+        long before = master.calls("get"); // The other replica has lost its witness.
+        await().until(() -> master.calls("get") > before + 500);
         stage.returnAsReplica(replica, master);
         await("the replica serves reads again, the client was not restarted")
             .until(() -> replica.calls("get") > 50);

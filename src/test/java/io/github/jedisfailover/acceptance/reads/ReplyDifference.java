@@ -136,37 +136,6 @@ enum ReplyDifference {
     }
   },
 
-  /**
-   * Each process builds its own random graph of a vector set, so the approximate search can find
-   * other elements. Their scores are the master's. An exact search differs only among equal scores.
-   */
-  NEAREST_VECTORS {
-    @Override
-    void check(Replies replies) {
-      List<String> all = new ArrayList<>(replies.words.subList(0, replies.words.indexOf("COUNT")));
-      all.addAll(List.of("COUNT", "1000", "TRUTH"));
-      replies.checkChosenFrom(all);
-      if (replies.words.contains("TRUTH")) {
-        assertThat(scores(replies, replies.ofReplica)).isEqualTo(scores(replies, replies.ofMaster));
-      }
-    }
-
-    private List<?> scores(Replies replies, Object reply) {
-      return replies.elements(reply).stream().map(pair -> pair.get(1)).toList();
-    }
-  },
-
-  /**
-   * Redis does not replicate a {@code VADD} that changes an existing element. Until its next full
-   * synchronization, a replica has the earlier vector and attributes.
-   */
-  UPDATED_VECTOR {
-    @Override
-    void check(Replies replies) {
-      assertThat(replies.ofReplica).isEqualTo(replies.ofMasterFor("before-update"));
-    }
-  },
-
   /** Some fields describe the process's data structure. Those that describe the data are equal. */
   INTERNAL_STATISTICS {
     private final Set<String> internal =

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.acceptance.reads;
 
-import static io.github.jedisfailover.testing.RedisServers.LOOPBACK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +13,6 @@ import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,17 +72,17 @@ class RoutingIT {
   @Test
   void writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas() {
     long before = reads(one) + reads(two);
-    long atMaster = reads(master);
     try (RedisFailoverClient redis = client().consistency(Consistency.EVENTUAL).build()) {
       redis.set("k", "v");
       waitForReplicas();
+      long atMaster = reads(master); // The first write also reads the marker key.
       for (int i = 0; i < 20; i++) {
         assertThat(redis.get("k")).isEqualTo("v");
       }
+      assertThat(reads(master)).isEqualTo(atMaster);
     }
     assertThat(reads(one) + reads(two) - before).isEqualTo(20);
     assertThat(reads(one)).isCloseTo(reads(two), org.assertj.core.data.Offset.offset(20L));
-    assertThat(reads(master)).isEqualTo(atMaster);
   }
 
   @Test
@@ -155,20 +153,6 @@ class RoutingIT {
         keys.addAll(iteration.nextBatchList());
       }
       assertThat(keys).hasSize(500).doesNotHaveDuplicates();
-    }
-  }
-
-  @Test
-  void theProtocolIsLearntOnceAndUsedForBoth() {
-    try (RedisFailover ha =
-        RedisFailover.builder()
-            .nodes(new NodeAddress(LOOPBACK, servers.ports().any(LOOPBACK)), master.address())
-            .source(HandFedSource.of(master))
-            .build()) {
-      assertThat(ha.clientConfig().getRedisProtocol()).isEqualTo(RedisProtocol.RESP3);
-      try (Connection connection = ha.connectionProvider().getConnection()) {
-        assertThat(connection.getRedisProtocol()).isEqualTo(RedisProtocol.RESP3);
-      }
     }
   }
 

@@ -149,7 +149,7 @@ class SlowReadsIT {
         stage.client(b -> b.sharedConnections(shared).metrics(counts).settings(settings));
     if (shared == SharedConnections.ALL) {
       awaitSharedAtReplica(counts, "ttl", () -> redis.ttl("warm-up"));
-      awaitSharedAtReplica(counts, "hkeys", () -> redis.hkeys("warm-up"));
+      awaitSharedAtReplica(counts, "smembers", () -> redis.smembers("warm-up"));
     }
     return redis;
   }

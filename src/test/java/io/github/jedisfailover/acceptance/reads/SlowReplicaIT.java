@@ -17,7 +17,6 @@ import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -53,8 +52,7 @@ class SlowReplicaIT {
   @Test
   @Tag("gate")
   void aBusyReplicaLosesItsTurnsUntilItRecovers() throws Exception {
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.settings(Map.of("preset", "recommended")))) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       HealthStatus health = redis.health().status();
       read(2, 5, () -> redis.get("key"));
       stage.two.slow(BUSY);
@@ -78,7 +76,7 @@ class SlowReplicaIT {
   @ParameterizedTest
   @ValueSource(strings = {"replica", "any", "replicaPreferred;within=10s"})
   void everyPolicyWithTurnsAvoidsIt(String policy) {
-    try (RedisFailoverClient redis = stage.client(b -> b.readFrom(ReadFrom.parse(policy)))) {
+    try (RedisFailoverClient redis = following(ReadFrom.parse(policy))) {
       read(2, 5, () -> redis.get("key"));
       stage.two.slow(BUSY);
       awaitSlow(redis, stage.two);
@@ -90,7 +88,7 @@ class SlowReplicaIT {
   /** Each read at this replica ends with its early timeout, and then uses the other one. */
   @Test
   void readsThatTimeOutCount() {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(8, 20, () -> redis.get("key"));
       stage.two.slow(Duration.ofMillis(900));
 
@@ -100,7 +98,7 @@ class SlowReplicaIT {
 
   @Test
   void aSlowReplicaRemainsTheFallbackBeforeTheMaster() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(2, 5, () -> redis.get("key"));
       stage.two.slow(BUSY);
       awaitSlow(redis, stage.two);
@@ -144,7 +142,7 @@ class SlowReplicaIT {
               NodeView.master(stage.master.address()),
               NodeView.replica(near.address()),
               NodeView.replica(far.address())));
-      try (RedisFailoverClient redis = stage.client()) {
+      try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
         read(4, 5, () -> redis.get("key"));
         if (millis == 2) {
           assertNoneIsAvoided(SEVERAL_WINDOWS);
@@ -160,7 +158,7 @@ class SlowReplicaIT {
   void largeRepliesAvoidNoReplica() throws Exception {
     stage.master.command("SETRANGE", "large", Integer.toString(24 << 20), "end");
     stage.syncReplicas();
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(1, 0, () -> List.of("large", "small").forEach(redis::get));
 
       assertNoneIsAvoided(SEVERAL_WINDOWS);
@@ -170,9 +168,12 @@ class SlowReplicaIT {
   /** The key sends each large read to the same replica, where the quick reads wait behind it. */
   @Test
   void theReadsBehindALargeReplyAvoidNoReplica() throws Exception {
-    stage.master.command("EVAL", "for i = 1, 200000 do redis.call('hset', 'large', i, i) end", "0");
+    String fill = "for i = ARGV[1], ARGV[1] + 9999 do redis.call('hset', 'large', i, i) end";
+    for (int first = 0; first < 200_000; first += 10_000) {
+      stage.master.command("EVAL", fill, "0", Integer.toString(first));
+    }
     stage.syncReplicas();
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(1, 0, () -> redis.hgetAll("large"));
       read(4, 20, () -> redis.get("key"));
 
@@ -185,8 +186,7 @@ class SlowReplicaIT {
   void largeRepliesThatOnlyWaitForASlowReplicaDoNotExcuseIt() {
     stage.master.command("SETRANGE", "large", "100000", "end");
     stage.syncReplicas();
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.settings(Map.of("preset", "recommended")))) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(64, 40, () -> redis.get(ThreadLocalRandom.current().nextInt(20) == 0 ? "large" : "key"));
       stage.two.slow(Duration.ofMillis(100));
 
@@ -196,7 +196,7 @@ class SlowReplicaIT {
 
   @Test
   void aThreadThatAlternatesKindsOfReadsFindsTheSlowReplica() {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(
           1,
           0,
@@ -212,8 +212,7 @@ class SlowReplicaIT {
 
   @Test
   void saturationAvoidsNoReplica() throws Exception {
-    try (RedisFailoverClient redis =
-        stage.client(b -> b.settings(Map.of("preset", "recommended")))) {
+    try (RedisFailoverClient redis = following(ReadFrom.REPLICA_PREFERRED)) {
       read(200, 0, () -> redis.get("key"));
 
       assertNoneIsAvoided(Duration.ofMinutes(1));
@@ -233,6 +232,11 @@ class SlowReplicaIT {
         .until(() -> true);
     stopReading();
     assertThat(stage.one.calls("get")).isGreaterThan(20);
+  }
+
+  /** Strong reads avoid a slow replica by the reply times of its offset queries instead. */
+  private RedisFailoverClient following(ReadFrom policy) {
+    return stage.client(b -> b.consistency(Consistency.FOLLOWING).readFrom(policy));
   }
 
   private void read(int threads, int pauseMillis, Runnable call) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
@@ -41,8 +42,11 @@ class StaleErrorsIT {
     stage.close();
   }
 
+  /** Only {@code async} acknowledges writes that both replicas lack. */
   private RedisFailoverClient client(Map<String, String> settings) {
-    return stage.client(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED).settings(settings));
+    return stage.client(
+        b ->
+            b.durability(Durability.ASYNC).readFrom(ReadFrom.REPLICA_PREFERRED).settings(settings));
   }
 
   /** Leaves the replicas with hashes, which the tests replace by strings. */

@@ -7,6 +7,7 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.AvoidingSource;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
 import io.github.jedisfailover.testing.RedisNode;
@@ -65,7 +66,7 @@ class StreamStateReadsIT {
   void everyPolicyThatAllowsTheMasterUsesIt() {
     List<String> policies =
         List.of("replicaPreferred", "any", "lowestLatency", "replicaPreferred;within=5s");
-    for (String consistency : List.of("eventual", "following", "monotonic")) {
+    for (String consistency : List.of("eventual", "following", "monotonic", "strong")) {
       for (String policy : policies) {
         try (RedisFailoverClient redis =
             client(Map.of("readFrom", policy, "consistency", consistency))) {
@@ -188,6 +189,7 @@ class StreamStateReadsIT {
       assertThat(stage.one.calls("xpending")).isZero();
 
       stage.two.kill();
+      redis.settings().consistency(Consistency.FOLLOWING); // A strong read needs two nodes.
       assertThat(deliveries(redis)).isEqualTo(AT_REPLICA);
     }
   }

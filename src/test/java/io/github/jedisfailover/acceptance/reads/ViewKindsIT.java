@@ -9,10 +9,11 @@ import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.writes.CommandProxy;
+import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
-import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
@@ -21,11 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
@@ -40,56 +43,65 @@ class ViewKindsIT {
   private static final RetryPolicy COUNTING = RetryPolicy.DEFAULT.repeating(SideEffect.ACCUMULATES);
 
   private final FaultStage stage = new FaultStage();
+  private final CommandProxy proxy = new CommandProxy(stage.master.address());
 
   @AfterEach
   void close() {
+    proxy.close();
     stage.close();
   }
 
-  private void cutWarmConnection(RedisFailoverClient redis) {
-    stage.warmUpTrusted(redis, 1);
-    FaultStage.cutWarm(stage.master);
+  private RedisFailoverClient proxiedClient(RetryPolicy retry) {
+    return stage.client(b -> b.retry(retry).addressMapper(this::throughProxy));
+  }
+
+  private HostAndPort throughProxy(HostAndPort node) {
+    return node.getPort() == stage.master.port()
+        ? HostAndPort.from(proxy.address().toString())
+        : node;
+  }
+
+  /** Closes the connection of the call after it has sent INCR, which the master never receives. */
+  private long losingIncr(Callable<Long> call) throws Exception {
+    Breakpoint incr = proxy.breakAt("INCR");
+    Future<Long> result = stage.callers.submit(call);
+    incr.awaitRequest();
+    incr.disconnect();
+    return Waits.resultOf(result);
+  }
+
+  private void assertUnknown(Callable<Long> call) {
+    assertThatThrownBy(() -> losingIncr(call)).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
   @Test
-  void anIncrementWithUnknownOutcomeIsRepeatedOnTheViewThatAcceptsIt() {
-    try (RedisFailoverClient redis = stage.client()) {
+  void anIncrementWithUnknownOutcomeIsRepeatedOnTheViewThatAcceptsIt() throws Exception {
+    try (RedisFailoverClient redis = proxiedClient(RetryPolicy.DEFAULT)) {
       FailoverView counting = redis.retrying(COUNTING);
-      cutWarmConnection(redis);
-      assertThat(counting.incr("n")).isEqualTo(1);
-      cutWarmConnection(redis);
-      assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
-      cutWarmConnection(redis);
-      assertThat(counting.reading(ReadFrom.MASTER).incr("n")).isEqualTo(2);
-      cutWarmConnection(redis);
-      assertThat(redis.reading(ReadFrom.MASTER).retrying(COUNTING).incr("n")).isEqualTo(3);
+      assertThat(losingIncr(() -> counting.incr("n"))).isEqualTo(1);
+      assertUnknown(() -> redis.incr("n"));
+      assertThat(losingIncr(() -> counting.reading(ReadFrom.MASTER).incr("n"))).isEqualTo(2);
+      assertThat(losingIncr(() -> redis.reading(ReadFrom.MASTER).retrying(COUNTING).incr("n")))
+          .isEqualTo(3);
     }
   }
 
   @Test
-  void aViewCanBeMoreCarefulThanItsClient() {
-    try (RedisFailoverClient redis = stage.client(b -> b.retry(COUNTING))) {
+  void aViewCanBeMoreCarefulThanItsClient() throws Exception {
+    try (RedisFailoverClient redis = proxiedClient(COUNTING)) {
       FailoverView careful = redis.retrying(RetryPolicy.DEFAULT);
-      cutWarmConnection(redis);
-      assertThatThrownBy(() -> careful.incr("n")).isInstanceOf(OutcomeUnknownException.class);
-      cutWarmConnection(redis);
-      assertThatThrownBy(() -> careful.reading(ReadFrom.MASTER).incr("n"))
-          .isInstanceOf(OutcomeUnknownException.class);
-      cutWarmConnection(redis);
-      assertThat(redis.incr("n")).isEqualTo(1);
-      cutWarmConnection(redis);
-      assertThat(redis.reading(ReadFrom.MASTER).incr("n")).isEqualTo(2);
+      assertUnknown(() -> careful.incr("n"));
+      assertUnknown(() -> careful.reading(ReadFrom.MASTER).incr("n"));
+      assertThat(losingIncr(() -> redis.incr("n"))).isEqualTo(1);
+      assertThat(losingIncr(() -> redis.reading(ReadFrom.MASTER).incr("n"))).isEqualTo(2);
     }
   }
 
   @Test
-  void aPipelineOfAViewRepeatsByTheViewsPolicy() {
-    try (RedisFailoverClient redis = stage.client()) {
-      cutWarmConnection(redis);
-      assertThat(incremented(redis.retrying(COUNTING).pipelined())).isEqualTo(1);
-      cutWarmConnection(redis);
-      assertThatThrownBy(() -> incremented(redis.pipelined()))
-          .isInstanceOf(OutcomeUnknownException.class);
+  void aPipelineOfAViewRepeatsByTheViewsPolicy() throws Exception {
+    try (RedisFailoverClient redis = proxiedClient(RetryPolicy.DEFAULT)) {
+      assertThat(losingIncr(() -> incremented(redis.retrying(COUNTING).pipelined()))).isEqualTo(1);
+      assertUnknown(() -> incremented(redis.pipelined()));
     }
   }
 
@@ -140,23 +152,22 @@ class ViewKindsIT {
 
   @Test
   void pipelinesAndTransactionsOfASessionSurviveAsTheClientsDo() throws Exception {
-    try (RedisFailoverClient redis = stage.client()) {
+    try (RedisFailoverClient redis = proxiedClient(RetryPolicy.DEFAULT)) {
       FailoverSession session = redis.session();
       assertThat(atMaster("get", () -> read(session.pipelined()))).isEqualTo(1);
-      cutWarmConnection(redis);
-      assertThatThrownBy(() -> incremented(session.pipelined()))
-          .isInstanceOf(OutcomeUnknownException.class);
+      assertUnknown(() -> incremented(session.pipelined()));
       AbstractTransaction open = session.multi();
       open.incr("n");
       stage.syncReplicas();
       stage.master.kill();
+      proxy.close();
       Future<Long> made = stage.callers.submit(() -> incremented(session.pipelined()));
       await().until(() -> stage.source.hints.contains(stage.master.address()));
-      assertThatThrownBy(open::exec).isInstanceOf(NotAppliedException.class);
-      open.close();
       stage.switchToOne();
       assertThat(Waits.resultOf(made)).isEqualTo(1);
-      assertThat(session.get("n")).isEqualTo("1");
+      assertThat(open.exec()).containsExactly(2L);
+      open.close();
+      assertThat(session.get("n")).isEqualTo("2");
     }
   }
 
@@ -206,7 +217,7 @@ class ViewKindsIT {
   }
 
   private static void iterate(UnifiedJedis redis) {
-    ScanIteration iteration = redis.scanIteration(10, "*");
+    ScanIteration iteration = redis.scanIteration(10, "k*");
     assertThat(iteration.collect(new ArrayList<>())).containsExactly("k");
   }
 

@@ -36,8 +36,10 @@ class LargeWritesInPauseIT {
   private static final String PAUSED_WRITE = "(?s).* flags=b [^\\n]* cmd=(?!wait ).*";
 
   private final FaultStage stage = new FaultStage();
+
+  /** Each write of this client blocks its own connection. */
   private final RedisFailoverClient redis =
-      stage.client(builder -> builder.retryWrites(true).settings(Map.of("pool.maxTotal", "32")));
+      stage.client(builder -> builder.settings(Map.of("sharedConnections", "off")));
 
   @AfterEach
   void close() {
@@ -95,7 +97,7 @@ class LargeWritesInPauseIT {
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "REPLICATED"})
   void aMultiplexedBatchCompletesAfterThePause(Durability durability) throws Exception {
-    try (RedisFailoverClient shared = client(durability, "on");
+    try (RedisFailoverClient shared = client(durability, "all");
         Socket operator = new Socket(stage.master.address().host(), stage.master.port())) {
       awaitMultiplexing(shared);
       operator.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
@@ -143,10 +145,9 @@ class LargeWritesInPauseIT {
     return stage.client(
         builder ->
             builder
-                .retryWrites(true)
                 .durability(durability)
                 .copyTimeout(Waits.DEFAULT)
-                .settings(Map.of("pool.maxTotal", "32", "sharedConnections", sharedConnections)));
+                .settings(Map.of("sharedConnections", sharedConnections)));
   }
 
   private static void awaitMultiplexing(RedisFailoverClient client) {

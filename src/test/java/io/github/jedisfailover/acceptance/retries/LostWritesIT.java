@@ -33,7 +33,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Jedis;
 
-/** A client reports the acknowledged writes that its new master lacks. */
+/**
+ * A client reports the acknowledged writes that its new master lacks. Most cases use {@code async},
+ * which acknowledges writes that no replica has.
+ */
 @NeedsRedis7("PEXPIRETIME")
 class LostWritesIT {
   /** The check runs twice a second. */
@@ -82,7 +85,7 @@ class LostWritesIT {
   @EnumSource
   @Tag("client")
   void oneLostCallOfEachKindIsReported(RetryPath path) {
-    stage.openWarm(path, builder -> builder.listener(listener));
+    open(path, builder -> {});
     stage.stopReplication();
     append(1);
 
@@ -202,7 +205,8 @@ class LostWritesIT {
   }
 
   private RedisFailoverClient open(RetryPath path, Consumer<RedisFailoverClient.Builder> more) {
-    return stage.openWarm(path, builder -> more.accept(builder.listener(listener)));
+    return stage.openWarm(
+        path, builder -> more.accept(builder.durability(Durability.ASYNC).listener(listener)));
   }
 
   private void measured(RedisFailoverClient.Builder builder) {

@@ -4,7 +4,6 @@ import static io.github.jedisfailover.acceptance.retries.RetryPath.MULTIPLEXED;
 import static io.github.jedisfailover.acceptance.retries.RetryPath.POOLED;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.KEY;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.OTHER_KEY;
-import static io.github.jedisfailover.acceptance.retries.RetryStage.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -52,7 +51,7 @@ class MarkerCleanupIT {
       assertThatThrownBy(() -> client.incr(OTHER_KEY)).hasMessageStartingWith("WRONGTYPE");
       String idle = stage.markerKey();
 
-      await("the deletion when idle").until(() -> client.keys(PREFIX + "*").isEmpty());
+      await("the deletion when idle").until(() -> stage.markerKeys().isEmpty());
       await("the deletion after a failover").until(() -> failedOver.markerKeys().isEmpty());
       await("the deletion of an unusable key").until(() -> denied.markerKeys().isEmpty());
       stage.append(OTHER_KEY);

@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +27,8 @@ class MarkerConsistencyIT {
         stage.client(
             builder ->
                 builder
-                    .settings(Map.of("retryWrites", true))
-                    .readFrom(ReadFrom.REPLICA_PREFERRED))) {
+                    .readFrom(ReadFrom.REPLICA_PREFERRED)
+                    .durability(Durability.ASYNC))) { // Both replicas must lack a write.
       for (RedisNode replica : List.of(stage.one, stage.two)) {
         await().until(() -> !client.exists(OTHER_KEY) && replica.calls("exists") > 0);
       }

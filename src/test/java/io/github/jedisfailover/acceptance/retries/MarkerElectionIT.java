@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.RedisNode;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,7 @@ class MarkerElectionIT {
   @ValueSource(booleans = {true, false})
   void aMasterThatRestartsEmptyIsStillReplaced(boolean writesMeanwhile) {
     RedisNode master = stage.group().master();
-    RedisFailoverClient client = stage.client(Map.of("retryWrites", true));
+    RedisFailoverClient client = stage.client();
     stage.awaitHealthy(client);
     client.set("before", "kept");
     stage.group().awaitReplicated();

@@ -21,6 +21,7 @@ import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.testsupport.DefaultServer;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
@@ -50,7 +51,8 @@ class MarkerKeyIT {
   void allPathsShareOneExpiringKeyWithoutAColon() {
     writeOnEachPath(stage.open(MULTIPLEXED));
     assertThat(stage.markerKey()).matches(PREFIX + "[^:]{8,}");
-    assertThat((Long) stage.master().command("TTL", stage.markerKey())).isPositive();
+    assertThat((Long) RetryStage.amongMarkers(stage.master(), "TTL", stage.markerKey()))
+        .isPositive();
     assertThat(warnings.with("retryWrites")).isEmpty();
   }
 
@@ -81,10 +83,9 @@ class MarkerKeyIT {
   @NeedsRedis7(FEATURE)
   void aPrefixThatTheAclPermitsEnablesRetries() throws Exception {
     stage.denyMarkerKeys();
-    RedisFailoverClient client =
-        stage.openWarm(
-            POOLED, builder -> builder.settings(Map.of("retryWritesKeyPrefix", KEY + ":sent-")));
-    assertThat(client.keys(KEY + ":sent-*")).hasSize(1);
+    stage.openWarm(
+        POOLED, builder -> builder.settings(Map.of("retryWritesKeyPrefix", KEY + ":sent-")));
+    assertThat(Markers.in(Markers.DATABASE, stage.master(), KEY + ":sent-*")).hasSize(1);
     stage.assertRetriedOnce(stage.loseWrite());
   }
 
@@ -101,7 +102,7 @@ class MarkerKeyIT {
   @Test
   void aServerWithoutPexpiretimeCausesOneWarning() {
     if (!DefaultServer.isRedis6()) {
-      stage.stopReplication();
+      stage.removeReplicas();
       stage.master().kill();
       stage.master().start("--rename-command", FEATURE, "HIDDEN");
     }

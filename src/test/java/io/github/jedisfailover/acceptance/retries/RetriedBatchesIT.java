@@ -6,11 +6,13 @@ import static io.github.jedisfailover.acceptance.retries.RetryPath.TRANSACT;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.KEY;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.github.jedisfailover.FailoverPipeline;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
@@ -46,26 +48,40 @@ class RetriedBatchesIT {
     assertThat(client.lrange(KEY, 0, -1)).containsExactly("a", "b", "c", "d");
   }
 
-  @Test
-  void aPartlyReplicatedBatchKeepsItsRepliesAndIsNotResent() throws Exception {
-    FailoverPipeline pipeline = stage.openWarm(PIPELINE).pipelined();
+  /** Without the master's offset, the reply to a replicated write is only in its exception. */
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void aPartlyReplicatedBatchKeepsItsRepliesAndIsNotResent(Durability durability) throws Exception {
+    FailoverPipeline pipeline = stage.openWarm(PIPELINE).durable(durability).pipelined();
     Response<Long> answered = pipeline.rpush(KEY, "a");
     Future<?> call = stage.runUnanswered("b", () -> push(pipeline, "b", "c"));
     stage.awaitReplicated();
     stage.failOver(call);
     stage.assertUnknown(call, 2);
-    assertThat(answered.get()).isEqualTo(1);
+    if (durability == Durability.ASYNC) {
+      assertThat(answered.get()).isEqualTo(1);
+    } else {
+      assertThat(catchThrowableOfType(OutcomeUnknownException.class, answered::get).reply())
+          .contains(1L);
+    }
   }
 
-  @Test
-  void aBatchWhoseLastReadIsUnansweredDoesNotRepeatItsReplicatedWrite() throws Exception {
-    FailoverPipeline pipeline = stage.openWarm(PIPELINE).pipelined();
+  /** A replicated write also needs the offset, which follows that read. */
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void aBatchWhoseLastReadIsUnansweredDoesNotRepeatItsWrite(Durability durability)
+      throws Exception {
+    FailoverPipeline pipeline = stage.openWarm(PIPELINE).durable(durability).pipelined();
     pipeline.rpush(KEY, "a");
     pipeline.llen(KEY);
     Future<List<Object>> call = stage.runUnanswered("LLEN", pipeline::syncAndReturnAll);
     stage.awaitReplicated();
     stage.failOver(call);
-    assertThat(Waits.resultOf(call)).containsExactly(1L, 1L);
+    if (durability == Durability.ASYNC) {
+      assertThat(Waits.resultOf(call)).containsExactly(1L, 1L);
+    } else {
+      stage.assertUnknown(call, 1);
+    }
   }
 
   @ParameterizedTest
@@ -81,7 +97,6 @@ class RetriedBatchesIT {
     FailoverPipeline pipeline = stage.openWarm(PIPELINE).durable().pipelined(2);
     pipeline.rpush(KEY, "a");
     pipeline.rpush(KEY, "b");
-    stage.master().command("SET", "filler", "x".repeat(2_000));
     assertThat(Waits.resultOf(stage.lose("c", () -> push(pipeline, "c"))))
         .containsExactly(1L, 2L, 3L);
     assertThat(stage.retryReasons()).contains("absent");

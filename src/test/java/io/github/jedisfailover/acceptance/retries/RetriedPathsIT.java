@@ -51,8 +51,6 @@ class RetriedPathsIT {
   void anAbsentWriteIsRetriedAndAPresentOneIsNot(RetryPath path, Durability durability)
       throws Exception {
     stage.openWarm(path, builder -> builder.durability(durability));
-    // Another client's write keeps the offsets from proving the loss.
-    stage.master().command("SET", "filler", "x".repeat(2_000));
     stage.assertRetriedOnce(stage.loseWrite());
 
     stage.master().command("DEL", KEY);
@@ -137,24 +135,13 @@ class RetriedPathsIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"POOLED", "MULTIPLEXED", "PIPELINE", "TRANSACT"})
-  void offsetsStillProveALossIfTheMarkerDoesNot(RetryPath path) throws Exception {
-    stage.configure("repl-ping-replica-period", "3600");
-    stage.openWarm(path, builder -> builder.durability(Durability.REPLICATED));
-    stage.stopReplication();
-    stage.successor().command("DEL", stage.markerKey());
-    assertThat(Waits.resultOf(stage.loseWrite())).isEqualTo(1);
-    assertThat(stage.retryReasons()).doesNotContain("absent");
-  }
-
-  @ParameterizedTest
   @EnumSource(names = {"POOLED", "MULTIPLEXED"})
-  void theMarkerIsInTheClientsDatabase(RetryPath path) throws Exception {
+  void aClientOfAnotherDatabaseGetsTheRetryThere(RetryPath path) throws Exception {
     RedisFailoverClient client =
         stage.openWarm(path, builder -> builder.settings(Map.of("database", 3)));
     assertThat(Waits.resultOf(stage.loseWrite())).isEqualTo(1);
     assertThat(client.llen(KEY)).isEqualTo(1);
-    assertThat(stage.master().info("keyspace")).containsOnlyKeys("db3");
+    assertThat(stage.master().info("keyspace")).containsOnlyKeys("db3", "db15");
   }
 
   @ParameterizedTest

@@ -19,39 +19,44 @@ enum RetryPath {
   SCRIPT,
   MULTIPLEXED_SCRIPT,
   PIPELINE,
+  MULTIPLEXED_PIPELINE,
   MULTI,
+  MULTIPLEXED_MULTI,
   TRANSACT,
+  MULTIPLEXED_TRANSACT,
   WATCHING_TRANSACT,
   SPRING_TEMPLATE,
   /** Spring sends EVALSHA, and EVAL as a second call after NOSCRIPT. */
   SPRING_SCRIPT,
   SPRING_PIPELINE,
-  SPRING_TRANSACTION;
+  SPRING_TRANSACTION,
+  MULTIPLEXED_SPRING_TRANSACTION;
 
   static final RedisScript<Long> APPEND =
       RedisScript.of("return redis.call('RPUSH', KEYS[1], 'x')", Long.class);
 
   boolean isMultiplexed() {
-    return this == MULTIPLEXED || this == MULTIPLEXED_SCRIPT || this == SPRING_TEMPLATE;
+    return name().startsWith("MULTIPLEXED") || this == SPRING_TEMPLATE;
   }
 
   boolean isTransaction() {
-    return this == MULTI
-        || this == TRANSACT
-        || this == WATCHING_TRANSACT
-        || this == SPRING_TRANSACTION;
+    return this == MULTI || this == MULTIPLEXED_MULTI || name().contains("TRANSACT");
   }
 
   long append(RedisFailoverClient client, String key) {
     return switch (this) {
       case POOLED, MULTIPLEXED, PIPELINE, MULTI, TRANSACT ->
           WritePath.valueOf(name()).append(client, key);
+      case MULTIPLEXED_PIPELINE -> PIPELINE.append(client, key);
+      case MULTIPLEXED_MULTI -> MULTI.append(client, key);
+      case MULTIPLEXED_TRANSACT -> TRANSACT.append(client, key);
       case SCRIPT, MULTIPLEXED_SCRIPT -> evaluate(client, key);
       case WATCHING_TRANSACT -> transactWatching(client, key);
       case SPRING_TEMPLATE -> template(client).opsForList().rightPush(key, "x");
       case SPRING_SCRIPT -> template(client).execute(APPEND, List.of(key));
       case SPRING_PIPELINE -> onlyReply(template(client).executePipelined(push(key)));
-      case SPRING_TRANSACTION -> onlyReply(template(client).execute(commit(key)));
+      case SPRING_TRANSACTION, MULTIPLEXED_SPRING_TRANSACTION ->
+          onlyReply(template(client).execute(commit(key)));
     };
   }
 

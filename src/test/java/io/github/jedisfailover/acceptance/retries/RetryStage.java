@@ -9,25 +9,26 @@ import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.writes.CommandProxy;
 import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
-import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 
 /**
- * Three nodes, each behind a {@link CommandProxy}, and a client with {@code retryWrites}. The nodes
- * become the master in turn. No timeout expires unless the test sets it.
+ * Three nodes, each behind a {@link CommandProxy}, and a client. The nodes become the master in
+ * turn. No timeout expires unless the test sets it.
  */
 final class RetryStage implements AutoCloseable {
   /** The list that the observed write appends to, so that its length counts the applications. */
@@ -42,13 +43,13 @@ final class RetryStage implements AutoCloseable {
       nodes.stream().map(node -> new CommandProxy(node.address())).toList();
   private final RetryCounts counts = new RetryCounts();
   private int masterIndex;
+  private boolean hasReplicas = true;
   private RetryPath path;
   private RedisFailoverClient client;
 
   /** Opens a client, and sends no write. The stage uses and closes the latest client. */
   RedisFailoverClient open(RetryPath writePath, Consumer<RedisFailoverClient.Builder> more) {
     path = writePath;
-    faults.source.promise = new WritePromise(1, "");
     faults.source.leaseNanos = Waits.NEVER_EXPIRES.toNanos();
     announceMaster();
     client =
@@ -56,10 +57,9 @@ final class RetryStage implements AutoCloseable {
             builder ->
                 more.accept(
                     builder
-                        .settings(Map.of("retryWrites", true))
                         .sharedConnections(
                             path.isMultiplexed() ? SharedConnections.ALL : SharedConnections.OFF)
-                        .copyTimeout(Waits.DEFAULT)
+                        .readFrom(ReadFrom.MASTER)
                         .metrics(counts)));
     return client;
   }
@@ -135,8 +135,14 @@ final class RetryStage implements AutoCloseable {
   }
 
   List<String> markerKeys() {
-    return ((List<?>) master().command("KEYS", PREFIX + "*"))
-        .stream().map(Object::toString).toList();
+    return Stream.of(Markers.DATABASE, 0)
+        .flatMap(database -> Markers.in(database, master(), Markers.PATTERN).stream())
+        .toList();
+  }
+
+  /** Runs a command in the usual database of the marker keys. */
+  static Object amongMarkers(RedisNode node, String name, String... arguments) {
+    return Markers.command(Markers.DATABASE, node, name, arguments);
   }
 
   String markerKey() {
@@ -162,6 +168,12 @@ final class RetryStage implements AutoCloseable {
   void stopReplication() {
     awaitReplicated();
     promoteSuccessor();
+  }
+
+  /** Detaches the replicas, and hides them from the next client. */
+  void removeReplicas() {
+    stopReplication();
+    hasReplicas = false;
   }
 
   private void promoteSuccessor() {
@@ -224,7 +236,12 @@ final class RetryStage implements AutoCloseable {
   }
 
   private void announceMaster() {
-    faults.source.say(List.of(NodeView.master(proxy().address())));
+    Stream<NodeView> replicas =
+        nodes.stream()
+            .skip(hasReplicas ? masterIndex + 1L : nodes.size())
+            .map(node -> NodeView.replica(node.address()));
+    faults.source.say(
+        Stream.concat(Stream.of(NodeView.master(proxy().address())), replicas).toList());
   }
 
   long length(String key) {

@@ -4,6 +4,7 @@ import static io.github.jedisfailover.acceptance.retries.RetryPath.POOLED;
 import static io.github.jedisfailover.acceptance.retries.RetryPath.SPRING_TRANSACTION;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.KEY;
 import static io.github.jedisfailover.acceptance.retries.RetryStage.OTHER_KEY;
+import static io.github.jedisfailover.acceptance.retries.RetryStage.amongMarkers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +15,7 @@ import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.nio.channels.FileChannel;
@@ -39,6 +41,40 @@ class RetryVerdictsIT {
   void aMasterWithoutTheMarkerGetsTheRetry() throws Exception {
     stage.openWarm(POOLED);
     stage.assertRetriedOnce(stage.loseWrite());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"POOLED", "MULTIPLEXED", "PIPELINE", "MULTI"})
+  void aWriteAfterScriptFlushStillHasItsMarker(RetryPath path) throws Exception {
+    stage.openWarm(path);
+    stage.master().command("SCRIPT", "FLUSH");
+    Future<Long> call = stage.writeUnanswered();
+    replicateAndFailOver(call);
+    stage.assertUnknown(call, 1);
+
+    stage.warmUp();
+    stage.master().command("SCRIPT", "FLUSH");
+    stage.master().command("DEL", KEY);
+    stage.assertRetriedOnce(stage.loseWrite());
+  }
+
+  @Test
+  void flushdbLeavesTheProof() throws Exception {
+    stage.openWarm(POOLED).flushDB();
+    stage.assertRetriedOnce(stage.loseWrite());
+  }
+
+  @Test
+  void aMasterWhoseWritesArePausedAnswersTheCheck() throws Exception {
+    stage.openWarm(POOLED);
+    stage.stopReplication();
+    Future<Long> call = stage.writeUnanswered();
+    stage.crash(call);
+    stage.successor().command("CLIENT", "PAUSE", "600000", "WRITE");
+    stage.announceSuccessor();
+    await().until(() -> !stage.proxy().exchanges("PEXPIRETIME").isEmpty());
+    stage.master().command("CLIENT", "UNPAUSE");
+    stage.assertRetriedOnce(call);
   }
 
   @Test
@@ -97,9 +133,9 @@ class RetryVerdictsIT {
     Future<Long> call = stage.startWrite();
     write.awaitRequest();
     switch (damage) {
-      case FLUSHED -> stage.master().command("FLUSHDB");
+      case FLUSHED -> amongMarkers(stage.master(), "FLUSHDB");
       case EVICTED -> evictMarkerKey();
-      case TTL_SHORTENED -> stage.master().command("EXPIRE", stage.markerKey(), "120");
+      case TTL_SHORTENED -> amongMarkers(stage.master(), "EXPIRE", stage.markerKey(), "120");
     }
     write.execute();
     replicateAndFailOver(call);
@@ -194,7 +230,7 @@ class RetryVerdictsIT {
   @EnumSource
   void aRestartedMasterGetsTheRetryOnlyIfItsAofEndsBeforeTheMarker(AofEnd end) throws Exception {
     RedisNode master = stage.master();
-    stage.stopReplication();
+    stage.removeReplicas();
     master.kill();
     master.start("--appendonly", "yes", "--appendfsync", "no");
     String directory = ((List<?>) master.command("CONFIG", "GET", "dir")).get(1).toString();
@@ -226,7 +262,7 @@ class RetryVerdictsIT {
 
   @Test
   void aRestartFromAnEarlierSnapshotGetsTheRetry() throws Exception {
-    stage.stopReplication();
+    stage.removeReplicas();
     stage.openWarm(POOLED);
     stage.master().command("SAVE");
     Breakpoint write = stage.proxy().breakAt(KEY);
@@ -249,7 +285,7 @@ class RetryVerdictsIT {
   /** The restored key must not make the new process look like the successor of itself. */
   @Test
   void theSameProcessProvesNothingAfterItRestoredTheKeyOfItsPredecessor() throws Exception {
-    stage.stopReplication();
+    stage.removeReplicas();
     stage.openWarm(POOLED);
     stage.master().restart();
     await().ignoreException(OutcomeUnknownException.class).until(() -> stage.append(OTHER_KEY) > 0);
@@ -274,7 +310,8 @@ class RetryVerdictsIT {
     Future<Long> call = stage.startWrite();
     marker.awaitRequest();
     stage.announceSuccessor();
-    await().until(() -> !stage.proxy().exchanges("INFO").isEmpty());
+    // Only a pooled connection begins with the name of the client library.
+    await().until(() -> !stage.proxy().exchanges("SETINFO").isEmpty());
     marker.resumeWithoutReplies();
     await().until(() -> stage.length(KEY) == 1);
     stage.master().promote();
@@ -303,7 +340,7 @@ class RetryVerdictsIT {
     }
     Future<Long> call = stage.writeUnanswered();
     String deleted = stage.markerKey();
-    stage.master().command("DEL", deleted);
+    amongMarkers(stage.master(), "DEL", deleted);
     await().until(() -> stage.append(OTHER_KEY) > 0 && !stage.markerKeys().isEmpty());
     String replacement = stage.markerKey();
     replicateAndFailOver(call);
@@ -383,17 +420,20 @@ class RetryVerdictsIT {
     stage.assertUnknown(stage.loseWrite(), 0);
   }
 
-  @Test
-  void theDocumentedUserGetsTheRetry() throws Exception {
+  /** The narrow user may run no script, so its marker is in the application's database. */
+  @ParameterizedTest
+  @CsvSource({"user app, 15", "ACL SETUSER app, 0"})
+  void theDocumentedUsersGetTheRetry(String start, int database) throws Exception {
     String rules =
         Files.readAllLines(Path.of("src/site/markdown/security.md")).stream()
-            .filter(line -> line.startsWith("user app "))
+            .filter(line -> line.startsWith(start + " "))
             .findFirst()
             .orElseThrow()
-            .substring("user app ".length());
+            .substring(start.length() + 1);
     stage.setUser("app", rules);
     stage.openWarm(
         POOLED, builder -> builder.settings(Map.of("user", "app", "password", "app-secret")));
+    assertThat(Markers.in(database, stage.master(), Markers.PATTERN)).hasSize(1);
     stage.assertRetriedOnce(stage.loseWrite());
   }
 

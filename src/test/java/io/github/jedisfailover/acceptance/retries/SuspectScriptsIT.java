@@ -26,7 +26,10 @@ import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 
-/** A script that may loop is not retried if its master was silent for 6 s. */
+/**
+ * A script that may loop is not retried if its master was silent for 6 s. The source of these tests
+ * reports no detection time, so the script is not retried either if its master did not crash.
+ */
 @NeedsRedis7("PEXPIRETIME and functions")
 class SuspectScriptsIT {
   private static final String PUSH = "redis.call('RPUSH', KEYS[1], 'x')";
@@ -41,9 +44,7 @@ class SuspectScriptsIT {
   @ParameterizedTest
   @EnumSource(names = {"ASYNC", "REPLICATED"})
   void afterALongSilenceOnlyScriptsWithoutALoopAreRetried(Durability durability) throws Exception {
-    client =
-        stage.open(
-            RetryPath.POOLED, b -> b.durability(durability).settings(Map.of("pool.maxTotal", 32)));
+    client = stage.open(RetryPath.POOLED, b -> b.durability(durability));
     String loaded = client.scriptLoad(LOOP + " -- loaded");
     String unseen = loadEverywhere(PLAIN + " -- unseen");
     String proven = loadEverywhere(PLAIN + " -- proven");
@@ -100,6 +101,19 @@ class SuspectScriptsIT {
     start(innocents, "pipeline", key -> pipelined(batch -> batch.eval(LOOP, 1, key)));
     start(innocents, "multi", key -> commit(LOOP, key));
     stage.failOver(innocents.get("text"));
+
+    assertOutcomes();
+  }
+
+  @Test
+  void aLoopIsNotRetriedIfASilentMasterIsReplacedAtOnce() throws Exception {
+    client = stage.openWarm(RetryPath.POOLED);
+    stage.stopReplication();
+    start(suspects, "text", key -> client.eval(LOOP, 1, key));
+    start(suspects, "pipeline", key -> pipelined(batch -> batch.eval(LOOP, 1, key)));
+    start(suspects, "multi", key -> commit(LOOP, key));
+    start(innocents, "plain-text", key -> client.eval(PLAIN, 1, key));
+    stage.replaceMaster();
 
     assertOutcomes();
   }

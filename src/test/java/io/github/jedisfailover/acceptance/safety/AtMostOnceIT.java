@@ -17,6 +17,7 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.DefaultServer;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
@@ -57,11 +58,15 @@ class AtMostOnceIT {
   }
 
   private RedisFailoverClient replicated() {
+    return replicated(true);
+  }
+
+  private RedisFailoverClient replicated(boolean retryWrites) {
     return stage.client(
         b ->
             b.durability(Durability.REPLICATED)
                 .copyTimeout(Waits.DEFAULT)
-                .callTimeout(Waits.NEVER_EXPIRES));
+                .retryWrites(retryWrites));
   }
 
   /** With {@code ALL}, returns a client that has begun to multiplex its scripts. */
@@ -89,8 +94,8 @@ class AtMostOnceIT {
       stage.two.freeze();
 
       Future<?> call = stage.callers.submit(() -> catchThrowable(() -> redis.incr("paid")));
-      await().until(() -> !waitingClient().isEmpty());
-      stage.master.command("CLIENT", "KILL", "ID", waitingClient());
+      await().until(() -> "1".equals(stage.master.command("GET", "paid")));
+      stage.master.command("CLIENT", "KILL", "TYPE", "normal");
       stage.one.thaw();
       stage.two.thaw();
 
@@ -99,43 +104,47 @@ class AtMostOnceIT {
     }
   }
 
-  private String waitingClient() {
-    return stage
-        .master
-        .command("CLIENT", "LIST")
-        .toString()
-        .lines()
-        .filter(line -> line.contains(" cmd=wait ") && line.contains(" flags=b "))
-        .map(line -> line.replaceFirst("id=(\\d+) .*", "$1"))
-        .findFirst()
-        .orElse("");
-  }
-
-  @ParameterizedTest(name = "published by a script: {0}")
-  @ValueSource(booleans = {false, true})
-  void aMessageIsNotPublishedAgainWhenTheAccompanyingWritesAreLost(boolean script)
-      throws Exception {
-    try (RedisFailoverClient redis = replicated()) {
-      redis.set("warm", "up");
-      stage.one.promote();
-      stage.two.replicaOf(stage.one);
-      await().until(() -> stage.two.isInSyncWith(stage.one.address()));
-      stage.master.command("CONFIG", "RESETSTAT");
-      stage.one.command("CONFIG", "RESETSTAT");
-      redis.durable(Durability.ASYNC).set("filler", "x".repeat(500));
-      catchThrowable(() -> redis.within(Duration.ofMillis(200)).set("position", "known"));
-
-      Future<Throwable> call =
-          stage.callers.submit(() -> catchThrowable(() -> ship(redis, script)));
-      // On Redis 6.2, the client sends a PUBLISH of its own between a script and WAIT.
-      int messages = script && DefaultServer.isRedis6() ? 2 : 1;
-      await().until(() -> stage.master.calls("publish") == messages);
-      stage.master.kill();
-      stage.source.say(stage.one, stage.two);
-
-      assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
+  /** A script is retried only if the marker key proves its loss. */
+  @ParameterizedTest(name = "published by a script: {0}, retryWrites: {1}")
+  @CsvSource({"false, true", "false, false", "true, false"})
+  void aMessageIsNotPublishedAgainWhenTheAccompanyingWritesAreLost(
+      boolean script, boolean retryWrites) throws Exception {
+    try (RedisFailoverClient redis = replicated(retryWrites)) {
+      assertThat(shipAtAMasterThatFails(redis, script)).isInstanceOf(OutcomeUnknownException.class);
       assertThat(stage.one.command("EXISTS", "order")).isEqualTo(0L);
     }
+  }
+
+  @Test
+  @NeedsRedis7("marker key")
+  void aLostScriptIsRetriedOnceAlthoughItHasPublished() throws Exception {
+    try (RedisFailoverClient redis = replicated()) {
+      assertThat(shipAtAMasterThatFails(redis, true)).isNull();
+      assertThat(stage.one.command("GET", "order")).isEqualTo("paid");
+      assertThat(stage.one.calls("publish")).isOne();
+    }
+  }
+
+  /** Returns what the call has thrown, or null. */
+  private Throwable shipAtAMasterThatFails(RedisFailoverClient redis, boolean script)
+      throws Exception {
+    redis.set("warm", "up");
+    stage.one.promote();
+    stage.two.replicaOf(stage.one);
+    await().until(() -> stage.two.isInSyncWith(stage.one.address()));
+    stage.master.command("CONFIG", "RESETSTAT");
+    stage.one.command("CONFIG", "RESETSTAT");
+    redis.durable(Durability.ASYNC).set("filler", "x".repeat(500));
+    catchThrowable(() -> redis.within(Duration.ofMillis(200)).set("position", "known"));
+
+    Future<Throwable> call = stage.callers.submit(() -> catchThrowable(() -> ship(redis, script)));
+    // On Redis 6.2, the client sends a PUBLISH of its own between a script and WAIT.
+    int messages = script && DefaultServer.isRedis6() ? 2 : 1;
+    await().until(() -> stage.master.calls("publish") == messages);
+    stage.master.kill();
+    stage.source.say(stage.one, stage.two);
+
+    return resultOf(call);
   }
 
   private static void ship(UnifiedJedis redis, boolean script) {
@@ -202,7 +211,7 @@ class AtMostOnceIT {
       Response<Object> reply = pipeline.eval(script, List.of(), arguments);
 
       Future<Throwable> call = stage.callers.submit(() -> catchThrowable(pipeline::close));
-      await().until(() -> stage.master.calls("eval") > 0);
+      await().until(() -> stage.master.calls(command) > 0);
       stage.source.say(stage.one, stage.master);
       source.say(stage.one, stage.master);
 
@@ -211,7 +220,7 @@ class AtMostOnceIT {
         assertThat(reply.get()).isEqualTo("paid");
       } else {
         assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
-        assertThat(stage.one.calls("eval")).isZero();
+        assertThat(stage.one.calls(command)).isZero();
       }
     }
   }
@@ -326,14 +335,14 @@ class AtMostOnceIT {
     "true, EVAL, ALL",
     "true, EVALSHA, OFF",
     "true, EVALSHA, ALL",
-    "true, PIPELINE, OFF",
-    "true, TRANSACTION, OFF",
+    "true, PIPELINE, ALL",
+    "true, TRANSACTION, ALL",
     "false, EVAL, OFF",
     "false, EVAL, ALL",
     "false, EVALSHA, OFF",
     "false, EVALSHA, ALL",
-    "false, PIPELINE, OFF",
-    "false, TRANSACTION, OFF"
+    "false, PIPELINE, ALL",
+    "false, TRANSACTION, ALL"
   })
   void aScriptThatADemotedMasterStoppedPublishesOnce(
       boolean publishesFirst, String form, SharedConnections shared) throws Exception {
@@ -348,7 +357,13 @@ class AtMostOnceIT {
 
       Future<Throwable> call =
           stage.callers.submit(() -> catchThrowable(() -> run(redis, form, script, digest)));
-      await().until(() -> stage.master.calls("eval") + stage.master.calls("evalsha") > 0);
+      // Markers are scripts too. Redis 6.2 has none, and does not count a script's rejected write.
+      String ran = DefaultServer.isRedis6() ? "cmdstat_eval.*" : "cmdstat_incr";
+      await()
+          .until(
+              () ->
+                  stage.master.info("commandstats").keySet().stream()
+                      .anyMatch(name -> name.matches(ran)));
       stage.source.say(stage.one, stage.master);
 
       if (publishesFirst) {

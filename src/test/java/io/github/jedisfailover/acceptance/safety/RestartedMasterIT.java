@@ -49,21 +49,21 @@ class RestartedMasterIT {
 
   static Stream<Named<Consumer<RedisFailoverClient>>> doors() {
     return Stream.of(
-        Named.of("client", redis -> redis.set("k", "v")),
-        Named.of("view", redis -> redis.reading(ReadFrom.REPLICA_PREFERRED).set("k", "v")),
+        Named.of("client", redis -> redis.append("k", "v")),
+        Named.of("view", redis -> redis.reading(ReadFrom.REPLICA_PREFERRED).append("k", "v")),
         Named.of("pipeline", RestartedMasterIT::inPipeline),
         Named.of("transaction", RestartedMasterIT::inTransaction));
   }
 
   private static void inPipeline(RedisFailoverClient redis) {
     try (FailoverPipeline pipeline = redis.pipelined()) {
-      pipeline.set("k", "v");
+      pipeline.append("k", "v");
     }
   }
 
   private static void inTransaction(RedisFailoverClient redis) {
     try (AbstractTransaction transaction = redis.transaction(true)) {
-      transaction.set("k", "v");
+      transaction.append("k", "v");
       transaction.exec();
     }
   }
@@ -77,11 +77,11 @@ class RestartedMasterIT {
       stage.master.empty();
       Future<?> waiting = stage.callers.submit(() -> write.accept(redis));
       stage.callers.stayBlocked(waiting);
-      assertThat(stage.master.calls("set")).isZero();
+      assertThat(stage.master.calls("set") + stage.master.calls("append")).isZero();
       stage.source.judge(processOf(stage.master));
       Waits.resultOf(waiting);
       assertThat(stage.master.command("GET", "k")).isEqualTo("v");
-      assertThat(stage.master.calls("set")).isEqualTo(1);
+      assertThat(stage.master.calls("append")).isEqualTo(1);
     }
   }
 
@@ -99,21 +99,21 @@ class RestartedMasterIT {
       stage.switchToOne();
       Waits.resultOf(waiting);
       assertThat(stage.one.command("GET", "k")).isEqualTo("v");
-      assertThat(stage.master.calls("set")).isZero();
+      assertThat(stage.master.calls("set") + stage.master.calls("append")).isZero();
     }
   }
 
   @Test
-  void borrowingBlocksUntilTheRestartedMasterIsAccepted() throws Exception {
-    try (JedisFailoverPool pool = stage.pool()) {
-      pool.addObjects(2);
+  void aPoolObjectsWriteBlocksUntilTheRestartedMasterIsAccepted() throws Exception {
+    try (JedisFailoverPool pool = stage.pool();
+        Jedis jedis = pool.getResource()) {
+      jedis.del("warm-up");
       stage.master.empty();
-      Future<Jedis> waiting = stage.callers.submit(() -> pool.getResource());
+      Future<Long> waiting = stage.callers.submit(() -> jedis.append("k", "v"));
       stage.callers.stayBlocked(waiting);
+      assertThat(stage.master.calls("append")).isZero();
       stage.source.judge(processOf(stage.master));
-      try (Jedis jedis = Waits.resultOf(waiting)) {
-        assertThat(jedis.set("k", "v")).isEqualTo("OK");
-      }
+      assertThat(Waits.resultOf(waiting)).isOne();
     }
   }
 

@@ -6,15 +6,18 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Release;
 import io.github.jedisfailover.testsupport.Snapshots;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,14 @@ class ReturningMasterIT {
     }
 
     Shop(RedisServers servers, Duration restartGrace, String... arguments) {
+      this(servers, restartGrace, Map.of(), arguments);
+    }
+
+    Shop(
+        RedisServers servers,
+        Duration restartGrace,
+        Map<String, String> settings,
+        String... arguments) {
       this.servers = servers;
       RedisNode master = servers.start(arguments);
       List<RedisNode> replicas = List.of(servers.start(arguments), servers.start(arguments));
@@ -78,6 +89,7 @@ class ReturningMasterIT {
               .monitor(monitors.observer())
               .readFrom(ReadFrom.MASTER)
               .callTimeout(LIMIT)
+              .settings(settings)
               .build();
     }
 
@@ -153,8 +165,38 @@ class ReturningMasterIT {
   }
 
   @Test
-  void aMasterThatRestartsWithAllItsDataStaysTheMaster() {
+  void aMasterThatRestartsWithAllItsDataLosesNoWrite() {
     try (Shop shop = new Shop(RedisServers.open(), "--appendonly", "yes")) {
+      RedisNode old = shop.group.master();
+      shop.write(KEYS);
+      old.kill();
+      old.start();
+      assertThat(shop.left()).isEqualTo(KEYS.length);
+    }
+  }
+
+  @Test
+  void aMasterThatRestartsWithACompleteSnapshotStaysTheMaster() {
+    try (Shop shop = new Shop(RedisServers.open(), "--save", "3600", "1")) {
+      RedisNode old = shop.group.master();
+      Release.assume7(old, "replication history after a restart as master");
+      old.command("CONFIG", "SET", "repl-ping-replica-period", "3600"); // It advances the offset.
+      shop.write(KEYS);
+      Snapshots.save(old);
+      old.kill();
+      await("the replicas cannot copy the next process")
+          .until(() -> shop.group.replicas().stream().noneMatch(r -> r.isReplicaOf(old.address())));
+      old.start();
+      assertThat(shop.left()).isEqualTo(KEYS.length);
+      assertThat(shop.group.master()).isSameAs(old);
+    }
+  }
+
+  /** Without {@code copies}, the master need not prove that its append-only file is complete. */
+  @Test
+  void aMasterThatRestartsWithAllItsDataStaysTheMasterOfAsyncClients() {
+    Map<String, String> async = Map.of("durability", "async");
+    try (Shop shop = new Shop(RedisServers.open(), LIMIT, async, "--appendonly", "yes")) {
       RedisNode old = shop.group.master();
       shop.write(KEYS);
       old.kill();
@@ -179,6 +221,10 @@ class ReturningMasterIT {
       shop.group.nodes().forEach(RedisNode::kill);
       shop.group.nodes().parallelStream().forEach(RedisNode::start);
       shop.monitors.voters().parallelStream().forEach(LocalVoter::start);
+      // A write can reach the restarted master just before the voters replace it.
+      await()
+          .ignoreException(OutcomeUnknownException.class)
+          .until(() -> "OK".equals(shop.client.set("first", "x")));
       assertThat(shop.left()).isEqualTo(KEYS.length);
     }
   }

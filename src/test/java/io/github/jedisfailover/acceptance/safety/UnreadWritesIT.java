@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
 
 /** The master is killed while unread writes are in its socket buffers. */
+@NeedsRedis7("PEXPIRETIME")
 class UnreadWritesIT {
   private static final int CALLERS = 4;
 
@@ -28,9 +30,10 @@ class UnreadWritesIT {
   }
 
   @RepeatedTest(5)
+  @NeedsRedis7("marker key")
   void unreadWritesAreAppliedOnceOnTheNewMaster() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUpTrusted(redis, CALLERS);
+      warmUpWithMarkerKey(redis, CALLERS);
       stage.master.freeze();
       List<Future<Long>> writes = new ArrayList<>();
       for (int i = 0; i < CALLERS; i++) {
@@ -38,7 +41,6 @@ class UnreadWritesIT {
       }
       stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.master.kill();
-      // The failover closes the sockets, so the callers must see the connection reset first.
       stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.switchToOne();
       for (Future<Long> write : writes) {
@@ -49,9 +51,10 @@ class UnreadWritesIT {
   }
 
   @Test
+  @NeedsRedis7("marker key")
   void anUnreadPipelineOfOneCommandIsAppliedOnceOnTheNewMaster() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUpTrusted(redis, 1);
+      warmUpWithMarkerKey(redis, 1);
       stage.master.freeze();
       Future<Long> write = stage.callers.submit(() -> incrementInPipeline(redis));
       stage.callers.stayBlocked(write);
@@ -62,6 +65,15 @@ class UnreadWritesIT {
       assertThat(Waits.resultOf(write)).isOne();
       assertThat(stage.one.command("GET", "n")).isEqualTo("1");
     }
+  }
+
+  /** Otherwise the client would wait for the creation of that key, and not send the write. */
+  private void warmUpWithMarkerKey(RedisFailoverClient redis, int connections) {
+    redis.set("warm", "up");
+    incrementInPipeline(redis);
+    redis.del("n");
+    stage.warmUpTrusted(redis, connections);
+    stage.syncReplicas();
   }
 
   private static long incrementInPipeline(RedisFailoverClient redis) {

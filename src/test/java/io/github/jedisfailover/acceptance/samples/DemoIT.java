@@ -23,8 +23,10 @@ class DemoIT {
   void showsAFailoverAndFindsNothingWrong() throws Exception {
     assertThat(run("--quick"))
         .contains("first acknowledged write on the new master")
+        .contains("PASS  no acknowledged write was lost (0)")
         .contains("4 writers and 4 readers borrow a Jedis from asPool()")
-        .containsSubsequence("preset: recommended", "ELECTED this client as the leader")
+        .containsSubsequence(
+            "only setting is the addresses of the nodes", "ELECTED this client as the leader")
         .containsPattern("leader +has PROMOTED the replica +\\+promoted-slave")
         .containsPattern("leader +DEMOTES the old master")
         .doesNotContain("down-after", "retry-writes", "voting");
@@ -32,9 +34,10 @@ class DemoIT {
 
   @Test
   void replacesAHungMasterAfterAShortDownAfter() throws Exception {
-    assertThat(run("--quick", "--fault", "stop"))
+    assertThat(run("--quick", "--fault", "stop", "--async"))
         .containsSubsequence(
             "down-after: 1000ms",
+            "durability: async",
             "SIGSTOP of the master",
             "The demo sets down-after to 1000 ms",
             "first acknowledged write on the new master",
@@ -43,10 +46,10 @@ class DemoIT {
   }
 
   @Test
-  void showsThreeVotersAndLosesNoDurableWrite() throws Exception {
-    assertThat(run("--quick", "--voters", "--durable"))
+  void showsThreeVotersAndLosesNoWrite() throws Exception {
+    assertThat(run("--quick", "--voters"))
         .contains("three monitors", "quorum 2 of 3", "ELECTED by a majority")
-        .contains("PASS  no acknowledged durable write was lost (0)");
+        .contains("PASS  no acknowledged write was lost (0)");
   }
 
   private String run(String... options) throws Exception {

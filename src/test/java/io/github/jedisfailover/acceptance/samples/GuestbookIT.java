@@ -77,10 +77,10 @@ class GuestbookIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"--election", "--voters"})
-  void losesNoDurableWrite(String mode) throws Exception {
+  void losesNoWrite(String mode) throws Exception {
     assumeTrue(Browser.missing().isEmpty(), Browser.missing());
     File output = scratch.resolve("output").toFile();
-    Process guestbook = start(output, "--durable", mode);
+    Process guestbook = start(output, mode);
     try (Browser page = Browser.open(scratch.resolve("profile"))) {
       page.visit(address(page, output));
       page.await("writes are counted", () -> number(page, "#acknowledged") > 0);
@@ -91,7 +91,7 @@ class GuestbookIT {
       page.await("a new master is drawn", () -> !List.of("", old).contains(page.text(MASTER)));
       int before = number(page, "#acknowledged");
       page.await("it has counted them", () -> number(page, "#acknowledged") > before + 100);
-      assertThat(page.text("#kept")).contains("acknowledged, 0 lost", "Durable writes are on");
+      assertThat(page.text("#kept")).contains("acknowledged, 0 lost", "Each write waits");
       page.photograph("durable");
     } finally {
       guestbook.destroy();

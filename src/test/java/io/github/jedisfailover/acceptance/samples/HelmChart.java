@@ -54,7 +54,7 @@ public final class HelmChart {
   }
 
   /** Replaces the copy's defaults, as {@code helm upgrade --reuse-values} does. */
-  void replaceDefaults(String values) throws IOException {
+  public void replaceDefaults(String values) throws IOException {
     Files.writeString(directory.resolve("values.yaml"), values);
   }
 

@@ -214,7 +214,7 @@ class HelmChartIT {
         .contains(settings, "needs a running application or monitor", "shop-redis-master.db.svc")
         .doesNotContain("change-me");
     Map<String, String> values = at(new Yaml().load(settings), "jedis-failover");
-    assertThat(values).containsEntry("preset", "recommended");
+    assertThat(values).containsOnlyKeys("nodes", "password");
     assertThat(values.get("nodes").split(", "))
         .hasSize(3)
         .endsWith("shop-redis-2.shop-redis.db.svc:6379");
@@ -254,7 +254,7 @@ class HelmChartIT {
     String settings = file(release, "shop-redis-client", "application.yml");
     Map<String, Object> values = at(new Yaml().load(settings), "jedis-failover");
     assertThat(values)
-        .containsOnlyKeys("nodes", "password", "preset", "sentinel-password", "tls")
+        .containsOnlyKeys("nodes", "password", "sentinel-password", "tls")
         .containsEntry("sentinel-password", "${SENTINEL}")
         .containsEntry("tls", Map.of("keyStore", "/store"));
     assertThat(file(release, "shop-redis-monitor", "monitor.yml"))
@@ -459,8 +459,8 @@ class HelmChartIT {
         name: shop
         version: 1.0.0
         dependencies:
-          - {name: redis, version: "*", alias: cache}
-          - {name: redis, version: "*", alias: queue}
+          - {name: redis, version: ">=0.0.0-0", alias: cache}
+          - {name: redis, version: ">=0.0.0-0", alias: queue}
         """;
     chart.makeSubchartOf(parent);
     Release release = chart.render("{cache: {%s}, queue: {%<s}}".formatted(PASSWORD));

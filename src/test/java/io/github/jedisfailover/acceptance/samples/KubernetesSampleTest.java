@@ -60,9 +60,7 @@ class KubernetesSampleTest {
                 m.contains(
                     "app/dns.properties:" + environment.get("JDK_JAVA_OPTIONS").split("=")[1]));
     assertThat(environment).containsKey("REDIS_PASSWORD");
-    assertThat(settings)
-        .containsEntry("preset", "recommended")
-        .containsEntry("password", "${REDIS_PASSWORD}");
+    assertThat(settings).containsKey("nodes").containsEntry("password", "${REDIS_PASSWORD}");
   }
 
   @Test

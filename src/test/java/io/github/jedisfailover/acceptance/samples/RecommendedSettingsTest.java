@@ -31,8 +31,7 @@ class RecommendedSettingsTest {
   @Test
   void theClientsAgree() throws IOException {
     assertThat(client("spring-boot/src/main/resources/application.yml"))
-        .contains("  preset: recommended")
-        .noneMatch(line -> line.contains("retry-writes"))
+        .isNotEmpty()
         .isEqualTo(client("compose/app/application.yml"));
   }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
@@ -74,8 +73,7 @@ class BuilderCredentialsIT {
 
   @Test
   void nodeElectionAndTheCallsUseThem() {
-    RedisFailoverClient.Builder builder =
-        RedisFailoverClient.builder().nodes(nodes()).preset(Preset.RECOMMENDED);
+    RedisFailoverClient.Builder builder = RedisFailoverClient.builder().nodes(nodes());
 
     assertThat(userOf(builder.user("app").password(APP_PASSWORD))).isEqualTo("app");
   }

@@ -106,7 +106,7 @@ class CredentialsIT {
         .until(() -> before.getAndSet(issued.get()) == issued.get());
   }
 
-  /** Its objects are not the node pool's: they renew when they come back, or while they rest. */
+  /** A borrowed connection renews its token when it is returned, or while it is idle. */
   @Test
   void thePoolOfJedisObjectsGoesOnWithRenewedTokensAfterSwitches() {
     AtomicInteger issued = new AtomicInteger();

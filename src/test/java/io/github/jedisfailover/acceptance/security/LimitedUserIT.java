@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import org.junit.jupiter.api.Test;
@@ -24,10 +25,11 @@ class LimitedUserIT {
   }
 
   @Test
-  void aRestrictedUserReadsFromReplicasAndContinuesAfterASwitchover() {
+  void aRestrictedAsyncUserReadsFromReplicasAndContinuesAfterASwitchover() {
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
       createUser(redis);
-      try (RedisFailoverClient client = redis.clientBuilder().clientConfig(SHOP).build()) {
+      try (RedisFailoverClient client =
+          redis.clientBuilder().clientConfig(SHOP).durability(Durability.ASYNC).build()) {
         client.set("key", "value");
         await()
             .until(

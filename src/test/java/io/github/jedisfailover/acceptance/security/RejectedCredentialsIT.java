@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -40,7 +39,6 @@ class RejectedCredentialsIT {
   private static RedisFailoverClient.Builder builder() {
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
-        .preset(Preset.RECOMMENDED)
         .startTimeout(Duration.ofSeconds(3));
   }
 

@@ -13,16 +13,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
-/** Three masters die; the password changes while each is dead and once more after the last. */
+/** Two masters die; the password changes while each is dead and once more after the last. */
 class RotatedCredentialsIT {
-  private static final int FAILOVERS = 3;
+  private static final int FAILOVERS = 2;
   private static final int DATABASE = 3;
 
   private final RotatingLogin login = new RotatingLogin();
 
   @Test
   void clientPoolAndVotersGoOnWithTheNewPassword() {
-    try (Stage stage = Stage.open(login, FAILOVERS);
+    try (Stage stage = Stage.open(login, FAILOVERS + 1); // A replica must remain for the writes.
         RedisFailoverClient client = client(stage);
         JedisFailoverPool pool = pool(stage)) {
       Workload calls = Workload.start("incr", 4, (thread, turn) -> client.incr("n"));

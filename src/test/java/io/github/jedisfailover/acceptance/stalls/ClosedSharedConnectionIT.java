@@ -1,6 +1,6 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -8,15 +8,15 @@ import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A write is not sent on a shared connection that the server has already closed. */
 class ClosedSharedConnectionIT {
   private static List<Caller> callers(StallStage stage) {
-    List<Caller> callers = new ArrayList<>(stage.callers("plain", Map.of(), WritePath::isShared));
-    callers.addAll(stage.callers("retrying", RETRYING, WritePath::isShared));
+    List<Caller> callers =
+        new ArrayList<>(stage.callers("plain", StallStage.NOT_RETRYING, WritePath::isShared));
+    callers.addAll(stage.callers("retrying", DEFAULTS, WritePath::isShared));
     stage.warmUp();
     return callers;
   }
@@ -58,7 +58,7 @@ class ClosedSharedConnectionIT {
 
   @Test
   @NeedsRedis7("PEXPIRETIME")
-  void aHealthyWriteAddsNoCommandButItsMarker() {
+  void aHealthyWriteAddsNoCommandButItsMarkerAndItsOffset() {
     try (StallStage stage = new StallStage()) {
       List<Caller> callers = callers(stage);
       long shared = sharedCalls(callers);
@@ -75,12 +75,11 @@ class ClosedSharedConnectionIT {
           .filteredOn(
               command ->
                   !command.matches("config|hello|mget|replconf")) // The test and the replicas.
-          .filteredOn(command -> !command.matches("set|pexpiretime|del")) // The marker's key.
-          .isSubsetOf("incr", "eval", "pexpireat", "wait", "role", "function");
+          .filteredOn(
+              command ->
+                  !command.matches("set|pexpiretime|del|select|info")) // The key and the offset.
+          .isSubsetOf("incr", "eval", "pexpireat");
       assertThat(stage.master.calls("pexpireat")).isEqualTo(count * callers.size() / 2);
-      assertThat(stage.master.calls("role"))
-          .as("one for each WAIT")
-          .isEqualTo(stage.master.calls("wait"));
       assertThat(sharedCalls(callers) - shared).isEqualTo(count * callers.size());
     }
   }

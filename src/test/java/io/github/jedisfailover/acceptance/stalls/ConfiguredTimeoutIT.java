@@ -1,6 +1,5 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,7 +27,7 @@ import redis.clients.jedis.Response;
 class ConfiguredTimeoutIT {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
   private static final Map<String, String> CONFIGURED =
-      retryingWith("socketTimeout", TIMEOUT.toMillis() + "ms");
+      Map.of("socketTimeout", TIMEOUT.toMillis() + "ms");
 
   @AutoClose private final StallStage stage = new StallStage();
   @AutoClose private final Callers threads = new Callers();

@@ -1,8 +1,7 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.DEFAULTS;
 import static io.github.jedisfailover.acceptance.stalls.StallStage.SOCKET_TIMEOUT;
-import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
 
 import io.github.jedisfailover.RoutedJedis;
 import io.github.jedisfailover.config.Durability;
@@ -59,19 +58,13 @@ class EndOfWaitIT {
 
     Map<String, String> settings() {
       return switch (this) {
-        case PLAIN -> Map.of();
-        case SHORT_CALL_TIMEOUT -> retryingWith("callTimeout", "1500ms");
-        case CALL_TIMEOUT -> retryingWith("callTimeout", LIMIT.toSeconds() + "s");
+        case PLAIN -> StallStage.NOT_RETRYING;
+        case SHORT_CALL_TIMEOUT -> Map.of("callTimeout", "1500ms");
+        case CALL_TIMEOUT -> Map.of("callTimeout", LIMIT.toSeconds() + "s");
         case NAMED_CALL_TIMEOUT ->
-            Map.of(
-                "retryWrites",
-                "true",
-                "socketTimeout",
-                "2s",
-                "callTimeout",
-                LIMIT.toSeconds() + "s");
-        case NAMED, NAMED_WITHIN, NAMED_FAILING_FAST -> retryingWith("socketTimeout", "2s");
-        default -> RETRYING;
+            Map.of("socketTimeout", "2s", "callTimeout", LIMIT.toSeconds() + "s");
+        case NAMED, NAMED_WITHIN, NAMED_FAILING_FAST -> Map.of("socketTimeout", "2s");
+        default -> DEFAULTS;
       };
     }
 

@@ -11,30 +11,26 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * With the preset {@code recommended}, a master's lasting {@code NOREPLICAS} is not retried. The
- * callers' {@code callTimeout} never expires, so only that rule can end a call.
+ * A master's lasting {@code NOREPLICAS} is not retried. The callers' {@code callTimeout} never
+ * expires, so only that rule can end a call.
  */
 @NeedsRedis7("PEXPIRETIME")
 class LastingRefusalIT {
-  private static final Map<String, String> RECOMMENDED = Map.of("preset", "recommended");
-  private static final Map<String, String> STANDARD =
-      Map.of("preset", "standard", "retryWrites", "true");
   private static final Duration SOME_RETRIES = Duration.ofSeconds(1);
 
   @Test
   void callsEndUntilAWriteIsAcceptedOrTheMasterChanges() {
     try (StallStage stage = new StallStage()) {
-      List<Caller> recovering = stage.callers("recovering", RECOMMENDED);
-      List<Caller> moving = stage.callers("moving", RECOMMENDED);
-      List<Caller> standard = stage.callers("standard", STANDARD, WritePath::isShared);
-      Caller worker = stage.caller("worker", RECOMMENDED, WritePath.COMMAND, Durability.ASYNC);
+      List<Caller> recovering = stage.callers("recovering", StallStage.DEFAULTS);
+      List<Caller> moving = stage.callers("moving", StallStage.DEFAULTS);
+      Caller worker =
+          stage.caller("worker", StallStage.DEFAULTS, WritePath.COMMAND, Durability.ASYNC);
       List<Caller> all = Stream.concat(recovering.stream(), moving.stream()).toList();
       stage.warmUp();
 
@@ -42,17 +38,14 @@ class LastingRefusalIT {
       CompletableFuture<List<String>> job =
           CompletableFuture.supplyAsync(
               () -> worker.redis().blpop(0, "jobs"), task -> new Thread(task).start());
-      Writes patient = Writes.start(standard);
       Writes.start(all).assertFailedAfter(Duration.ofSeconds(10));
 
       all.forEach(LastingRefusalIT::assertOneAttemptAfterOtherCommands);
-      patient.assertWaiting();
       assertThat(job).isNotDone();
 
       requireReplicas(stage.master, 0);
       stage.master.command("RPUSH", "jobs", "first");
       assertThat(job).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(List.of("jobs", "first"));
-      patient.assertCounted(1, stage.master);
       Writes.start(recovering).assertCounted(1, stage.master);
       assertRetried(recovering, stage.master, 2);
 

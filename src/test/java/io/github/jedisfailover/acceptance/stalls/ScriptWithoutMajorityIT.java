@@ -10,10 +10,14 @@ import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,7 @@ class ScriptWithoutMajorityIT {
   private static final Access ACCESS = Access.password("secret");
   private static final Map<String, String> SETTINGS = Map.of("downAfter", "3s");
   private static final String LOOP = "while true do end";
+  private static final int MAX_CLIENTS = 30;
   private static final String KILL = "and no leader watches that node. Sending ";
 
   private final LogLines log = LogLines.from(Level.WARN);
@@ -36,9 +41,13 @@ class ScriptWithoutMajorityIT {
   private final RedisNode master = stage.group().master();
   private final RedisNode replica = stage.group().replicas().get(0);
   private final List<Connection> programs = new ArrayList<>();
+  private final List<Socket> fillers = new ArrayList<>();
 
   @AfterEach
-  void close() {
+  void close() throws IOException {
+    for (Socket filler : fillers) {
+      filler.close();
+    }
     programs.forEach(Connection::close);
     stage.group().nodes().forEach(RedisNode::kill);
     stage.close();
@@ -73,21 +82,27 @@ class ScriptWithoutMajorityIT {
   }
 
   @Test
-  void nodesThatAcceptNoNewConnectionAreFreed() {
-    RedisFailoverClient client = start(SETTINGS);
-    Connection first = connect(master);
-    Connection second = connect(replica);
-    // A follower's lease poll keeps a connection to each node.
-    RedisFailoverClient follower = stage.client(Map.of("downAfter", "3s", "durability", "fenced"));
-    follower.set("fenced", "1");
-    first.executeCommand(limit("1"));
-    second.executeCommand(limit("1"));
-    for (Connection program : List.of(first, second)) {
+  void nodesThatAcceptNoNewConnectionAreFreed() throws IOException {
+    start(SETTINGS).close();
+    for (RedisNode node : List.of(master, replica)) {
+      Connection program = connect(node);
+      program.executeCommand(limit(Integer.toString(MAX_CLIENTS)));
       program.sendCommand(Command.EVAL, LOOP, "0");
       program.sendCommand(limit("10000"));
       program.getMany(0);
+      await().until(() -> node.output().contains("Slow script detected"));
     }
-    await().until(() -> !log.with(KILL).isEmpty());
+    RedisFailoverClient client = stage.client(Map.of("downAfter", "6s", "startTimeout", "0ms"));
+    await().until(() -> !log.with("BUSY").isEmpty()); // It has its monitoring connections now.
+    for (int i = 0; i < MAX_CLIENTS; i++) {
+      fillers.add(new Socket(master.address().host(), master.port()));
+      fillers.add(new Socket(replica.address().host(), replica.port()));
+    }
+    // With new connections alone, the client needs more than a minute.
+    await()
+        .atMost(Duration.ofSeconds(40))
+        .until(
+            () -> Stream.of(master, replica).allMatch(n -> n.output().contains("killed by user")));
 
     assertThatTheGroupRecovers(client);
   }

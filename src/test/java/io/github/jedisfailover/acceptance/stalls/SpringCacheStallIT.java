@@ -122,8 +122,6 @@ class SpringCacheStallIT {
                 + Stream.of(group.addresses())
                     .map(Object::toString)
                     .collect(Collectors.joining(",")),
-            "jedis-failover.preset=standard",
-            "jedis-failover.retry-writes=true",
             "jedis-failover.start-timeout=60s",
             "jedis-failover.call-timeout=10m",
             "jedis-failover.down-after=10m")

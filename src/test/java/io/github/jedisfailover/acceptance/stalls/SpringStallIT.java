@@ -64,8 +64,6 @@ class SpringStallIT {
             .withPropertyValues(
                 "spring.cache.type=redis",
                 "jedis-failover.nodes=" + master.address(),
-                "jedis-failover.preset=standard",
-                "jedis-failover.retry-writes=true",
                 "jedis-failover.cacheable-fallback=true",
                 "jedis-failover.call-timeout=10m");
     application.run(

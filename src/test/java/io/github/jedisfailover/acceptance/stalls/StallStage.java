@@ -22,7 +22,6 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -38,7 +37,8 @@ import redis.clients.jedis.exceptions.JedisException;
 final class StallStage implements AutoCloseable {
   static final String USER = "app";
   static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(2);
-  static final Map<String, String> RETRYING = Map.of("retryWrites", "true");
+  static final Map<String, String> DEFAULTS = Map.of();
+  static final Map<String, String> NOT_RETRYING = Map.of("retryWrites", "false");
 
   final RedisNode master;
   final RedisNode successor;
@@ -85,12 +85,6 @@ final class StallStage implements AutoCloseable {
     assumeTrue(missing.isEmpty(), missing);
     TlsAccess tls = TlsAccess.create(directory, "ip:127.0.0.1");
     return new StallStage(new ResumedTls(tls, tls.context(false).getSocketFactory()));
-  }
-
-  static Map<String, String> retryingWith(String setting, String value) {
-    Map<String, String> settings = new HashMap<>(RETRYING);
-    settings.put(setting, value);
-    return settings;
   }
 
   /** Applies to the callers that are created afterwards. */

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
-import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.DEFAULTS;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testsupport.NeedsRedis7;
@@ -12,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -53,12 +53,12 @@ class StalledExecIT {
   @Test
   void execWaitsForItsReplyAFailoverOrTheCallTimeout() {
     stage.reachMasterThrough(proxy.address());
-    List<Caller> staying = stage.callers("staying", RETRYING, WritePath::isTransaction);
+    List<Caller> staying = stage.callers("staying", DEFAULTS, WritePath::isTransaction);
     List<Caller> configured =
-        stage.callers("configured", retryingWith("socketTimeout", "1s"), WritePath::isTransaction);
-    List<Caller> moving = stage.callers("moving", RETRYING, WritePath::isTransaction);
+        stage.callers("configured", Map.of("socketTimeout", "1s"), WritePath::isTransaction);
+    List<Caller> moving = stage.callers("moving", DEFAULTS, WritePath::isTransaction);
     List<Caller> limited =
-        stage.callers("limited", retryingWith("callTimeout", "3s"), WritePath::isTransaction);
+        stage.callers("limited", Map.of("callTimeout", "3s"), WritePath::isTransaction);
     stage.warmUp();
     holding = true;
     Writes answered = Writes.start(staying);

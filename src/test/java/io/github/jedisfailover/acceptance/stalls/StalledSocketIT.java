@@ -1,7 +1,6 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
-import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,7 +29,7 @@ class StalledSocketIT {
     try (StallStage stage = new StallStage();
         Callers others = new Callers()) {
       List<Caller> callers =
-          stage.callers("retrying", retryingWith("sharedWriteLimit", "1"), WritePath::isShared);
+          stage.callers("retrying", Map.of("sharedWriteLimit", "1"), WritePath::isShared);
       stage.master.command("SET", "key", "value");
       stage.warmUp();
       stage.pauseWrites();
@@ -77,7 +76,7 @@ class StalledSocketIT {
       impatient.forEach(
           (label, call) ->
               stage
-                  .callers(label, RETRYING, WritePath.SHARED_COMMAND::equals)
+                  .callers(label, DEFAULTS, WritePath.SHARED_COMMAND::equals)
                   .forEach(caller -> neighbours.put(caller, call)));
       stage.master.command("SET", "key", "value");
       stage.warmUp();

@@ -1,8 +1,7 @@
 package io.github.jedisfailover.acceptance.stalls;
 
-import static io.github.jedisfailover.acceptance.stalls.StallStage.RETRYING;
+import static io.github.jedisfailover.acceptance.stalls.StallStage.DEFAULTS;
 import static io.github.jedisfailover.acceptance.stalls.StallStage.SOCKET_TIMEOUT;
-import static io.github.jedisfailover.acceptance.stalls.StallStage.retryingWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -42,7 +41,7 @@ class StalledWritesIT {
       List<Caller> callers =
           stage.callers(
               "retrying",
-              RETRYING,
+              DEFAULTS,
               EnumSet.of(WritePath.COMMAND, WritePath.SHARED_COMMAND)::contains);
       stage.warmUp();
       stage.master.freeze();
@@ -64,13 +63,14 @@ class StalledWritesIT {
   }
 
   private static void outlastFreeze(StallStage stage, ThreadFactory threads) {
-    List<Caller> retrying = stage.callers("retrying", RETRYING);
+    List<Caller> retrying = stage.callers("retrying", DEFAULTS);
     List<Caller> named =
-        stage.callers("named", retryingWith("socketTimeout", "2s"), path -> !path.isTransaction());
+        stage.callers("named", Map.of("socketTimeout", "2s"), path -> !path.isTransaction());
     List<Caller> shorter =
-        stage.callers("shorter", retryingWith("socketTimeout", "1900ms"), WritePath::isShared);
+        stage.callers("shorter", Map.of("socketTimeout", "1900ms"), WritePath::isShared);
     List<Caller> plain =
-        List.of(stage.caller("plain", Map.of(), WritePath.COMMAND, Durability.ASYNC));
+        List.of(
+            stage.caller("plain", StallStage.NOT_RETRYING, WritePath.COMMAND, Durability.ASYNC));
     stage.warmUp();
     stage.master.freeze();
 
@@ -91,9 +91,9 @@ class StalledWritesIT {
   @Test
   void aPauseIsReportedWhileWritesOutlastIt() {
     try (StallStage stage = new StallStage()) {
-      List<Caller> callers = new ArrayList<>(stage.callers("retrying", RETRYING));
+      List<Caller> callers = new ArrayList<>(stage.callers("retrying", DEFAULTS));
       callers.forEach(Caller::warmUp);
-      callers.addAll(stage.callers("first", RETRYING));
+      callers.addAll(stage.callers("first", DEFAULTS));
       stage.pauseWrites();
 
       Writes writes = Writes.start(callers);
@@ -115,7 +115,7 @@ class StalledWritesIT {
     try (StallStage stage = new StallStage();
         Jedis slow = new Jedis(stage.master.address().host(), stage.master.port())) {
       List<Caller> callers =
-          stage.callers("retrying", RETRYING, path -> path != WritePath.TRANSACTION);
+          stage.callers("retrying", DEFAULTS, path -> path != WritePath.TRANSACTION);
       stage.master.command("CONFIG", "SET", "lua-time-limit", "3500");
       slow.ping();
       stage.warmUp();

@@ -10,6 +10,7 @@ import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -19,15 +20,13 @@ import redis.clients.jedis.RedisProtocol;
 
 class BuilderTest {
   @Test
-  void refusesToStartWithoutAWayToFindTheMaster() {
-    assertThatThrownBy(() -> RedisFailoverClient.builder().nodes("h:1").build())
+  void refusesAnOffThatWouldNotReachTheMonitor() {
+    RedisFailoverClient.Builder builder =
+        RedisFailoverClient.builder().nodes("127.0.0.1:1").monitor(MonitorConfig.builder().build());
+
+    assertThatThrownBy(() -> builder.settings(Map.of("hungAfter", "off")).build())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(
-            "No failover mode is configured. Set 'preset' to recommended (automatic failover with at"
-                + " least three nodes). Otherwise set 'election' to"
-                + " nodes (that failover mode alone), 'monitors' (voting monitors; in Java,"
-                + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
-                + " automatic failover).");
+        .hasMessageContaining("withoutHungAfter()");
   }
 
   @Test
@@ -49,6 +48,9 @@ class BuilderTest {
     assertThatThrownBy(() -> RedisFailover.builder().source(new HandFedSource()).build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("nodes must be set");
+    assertThatThrownBy(() -> RedisFailoverClient.builder().build())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("nodes must be set");
   }
 
   @Test
@@ -60,9 +62,9 @@ class BuilderTest {
     assertThatThrownBy(() -> new JedisFailoverPool("two words", Set.of("h:1"), monitor))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("masterName");
-    assertThatThrownBy(() -> JedisFailoverPool.builder().nodes("h:1").build())
+    assertThatThrownBy(() -> JedisFailoverPool.builder().nodes("h:1", "h:2").build())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("No failover mode is configured");
+        .hasMessageStartingWith("nodes must have at least three addresses");
     assertThatThrownBy(
             () ->
                 JedisFailoverPool.builder()
@@ -98,7 +100,7 @@ class BuilderTest {
   }
 
   @Test
-  void keepsAnExplicitProtocolAndSettlesTheOthersWithoutAskingIfNotToWait() {
+  void keepsAnExplicitProtocolAndOtherwiseUsesResp2() {
     assertThat(settled(DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP3)))
         .isEqualTo(RedisProtocol.RESP3);
     assertThat(settled(DefaultJedisClientConfig.builder())).isEqualTo(RedisProtocol.RESP2);

@@ -59,11 +59,11 @@ class ClientCertificateIT {
       String monitor = "127.0.0.1:" + servers.ports().any("127.0.0.1");
       String trusted = tls.certificate().toString();
 
-      startReports("'keyStore'", Map.of("nodes", nodes, "preset", "standard"));
+      startReports("'keyStore'", Map.of("nodes", nodes));
       // The election warns again whenever the errors suggest another cause.
       assertThat(String.join("\n", log.with("No failover is possible")))
           .doesNotContainPattern("(Broken pipe|reset by peer|alert: \\w++)(?!, possibly)");
-      startReports("'keyStore'", Map.of("nodes", first, "preset", "standard"));
+      startReports("'keyStore'", Map.of("nodes", first));
       startReports("'keyStore'", Map.of("nodes", nodes, "staticNodes", "true"));
       startReports("'keyStore'", Map.of("nodes", first, "monitors", monitor, "listen", monitor));
       // The handshake fails before the kind of the server matters.
@@ -132,7 +132,7 @@ class ClientCertificateIT {
                   servers.ports().any("127.0.0.1"),
                   closing.getLocalPort(),
                   resetting.getLocalPort());
-      assertThat(failure(Map.of("nodes", nodes, "preset", "standard")))
+      assertThat(failure(Map.of("nodes", nodes)))
           .contains("that Redis is running")
           .doesNotContain(CAUSE);
     }

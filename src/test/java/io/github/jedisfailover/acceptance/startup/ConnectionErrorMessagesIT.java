@@ -121,7 +121,7 @@ class ConnectionErrorMessagesIT {
       assertTimeoutPreemptively(
           Waits.DEFAULT,
           () ->
-              assertThatThrownBy(pool::getResource)
+              assertThatThrownBy(() -> pool.withResource(jedis -> jedis.set("k", "v")))
                   .isInstanceOf(MasterUnavailableException.class)
                   .hasMessageContaining("WRONGPASS"));
     }

@@ -64,7 +64,6 @@ class OpenCloseIT {
       client.set("k", "v");
       observer.get("k");
       jedis.get("k");
-      pool.addObjects(2);
       // The measurement is only worth something if there is something to leak.
       assertThat(Leaks.haThreads()).isNotEmpty();
     }

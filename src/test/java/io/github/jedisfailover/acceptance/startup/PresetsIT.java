@@ -3,9 +3,11 @@ package io.github.jedisfailover.acceptance.startup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -88,6 +90,18 @@ class PresetsIT {
       fast.awaitOver();
       careful.awaitOver();
       readers.awaitOver();
+    }
+  }
+
+  @Test
+  void aPresetSizesAJedisFailoverPool() {
+    try (RedisServers servers = RedisServers.open();
+        JedisFailoverPool pool =
+            JedisFailoverPool.builder()
+                .nodes(servers.group(0).addresses())
+                .preset(Preset.READ_HEAVY)
+                .build()) {
+      assertThat(pool.getMaxTotal()).isEqualTo(64);
     }
   }
 

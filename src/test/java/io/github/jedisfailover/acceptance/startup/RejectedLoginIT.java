@@ -55,7 +55,7 @@ class RejectedLoginIT {
     stage.awaitHealthy(stage.client()); // The next client then finds the master at once.
 
     Map<String, String> monitor = Map.of("monitorUser", "monitor", "monitorPassword", "hush");
-    for (String protocol : List.of("resp2", "auto")) {
+    for (String protocol : List.of("auto", "resp3")) {
       assertRejected(
           () ->
               wrongPassword()

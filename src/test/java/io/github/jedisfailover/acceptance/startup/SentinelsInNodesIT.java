@@ -41,7 +41,7 @@ class SentinelsInNodesIT {
   private final LogLines log = LogLines.from(Level.WARN);
 
   enum Mode {
-    PRESET,
+    NODE_ELECTION,
     NEVER_LEADING,
     STATIC_NODES,
     VOTER
@@ -87,7 +87,8 @@ class SentinelsInNodesIT {
         sentinels(3, "").stream().map(each -> new NodeAddress("localhost", each.port())).toList();
 
     assertThatThrownBy(
-            builder(Mode.PRESET, named).settings(Map.of("user", "app", "password", "of-the-nodes"))
+            builder(Mode.NODE_ELECTION, named)
+                    .settings(Map.of("user", "app", "password", "of-the-nodes"))
                 ::build)
         .hasMessageContaining(REMEDY);
   }
@@ -96,7 +97,8 @@ class SentinelsInNodesIT {
   void oneSentinelPreventsTheFirstElection() throws IOException {
     NodeAddress sentinel = sentinels(1, "").get(0);
 
-    assertThatThrownBy(builder(Mode.PRESET, List.of(nodes.get(0), nodes.get(1), sentinel))::build)
+    assertThatThrownBy(
+            builder(Mode.NODE_ELECTION, List.of(nodes.get(0), nodes.get(1), sentinel))::build)
         .hasMessageContaining(sentinel + " is " + KIND);
   }
 
@@ -104,7 +106,7 @@ class SentinelsInNodesIT {
   @EnumSource
   void aClientThatCanWorkWithOneSentinelStartsAndWarnsOnce(Mode mode) throws IOException {
     NodeAddress sentinel = sentinels(1, "").get(0);
-    if (mode == Mode.PRESET || mode == Mode.NEVER_LEADING) {
+    if (mode == Mode.NODE_ELECTION || mode == Mode.NEVER_LEADING) {
       stage.awaitHealthy(stage.client());
     }
 
@@ -117,7 +119,7 @@ class SentinelsInNodesIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"PRESET", "STATIC_NODES"})
+  @EnumSource(names = {"NODE_ELECTION", "STATIC_NODES"})
   void aSentinelThatRejectsTheLoginIsNamedAfterTheStart(Mode mode) throws IOException {
     NodeAddress sentinel = sentinels(1, "").get(0);
     stage.awaitHealthy(stage.client());
@@ -140,7 +142,7 @@ class SentinelsInNodesIT {
   @Test
   void theAddressesAreMonitors() {
     try (LocalMonitors monitors = LocalMonitors.builder(servers).start()) {
-      assertNamed(builder(Mode.PRESET, monitors.addresses()));
+      assertNamed(builder(Mode.NODE_ELECTION, monitors.addresses()));
     }
   }
 
@@ -149,14 +151,13 @@ class SentinelsInNodesIT {
     List<NodeAddress> ports = List.of(freeAddress(), freeAddress(), freeAddress());
     ports.forEach(port -> stage.client(Map.of("sentinelPort.listen", port.toString())));
 
-    assertNamed(builder(Mode.PRESET, ports));
-    assertNamed(builder(Mode.PRESET, ports).settings(Map.of("password", "of-the-nodes")));
+    assertNamed(builder(Mode.NODE_ELECTION, ports));
+    assertNamed(builder(Mode.NODE_ELECTION, ports).settings(Map.of("password", "of-the-nodes")));
   }
 
   @Test
-  void theRemedyWorksWithThePreset() throws IOException {
-    Map<String, String> settings =
-        Map.of("preset", "standard", "sentinels", joined(sentinels(3, "", nodes.get(0))));
+  void theRemedyWorks() throws IOException {
+    Map<String, String> settings = Map.of("sentinels", joined(sentinels(3, "", nodes.get(0))));
 
     try (RedisFailoverClient redis =
         RedisFailoverClient.builder().startTimeout(Waits.DEFAULT).settings(settings).build()) {
@@ -177,8 +178,8 @@ class SentinelsInNodesIT {
     Map<String, String> settings =
         new HashMap<>(
             switch (mode) {
-              case PRESET -> Map.of("preset", "standard");
-              case NEVER_LEADING -> Map.of("election", "nodes", "mayLead", "false");
+              case NODE_ELECTION -> Map.<String, String>of();
+              case NEVER_LEADING -> Map.of("mayLead", "false");
               case STATIC_NODES -> Map.of("staticNodes", "true");
               case VOTER -> Map.of("monitors", monitor, "listen", monitor);
             });

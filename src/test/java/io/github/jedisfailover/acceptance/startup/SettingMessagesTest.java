@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -128,19 +130,19 @@ class SettingMessagesTest {
             "masterName must be 1..128 printable ASCII characters without spaces or commas, was"
                 + " ''"),
         row(
-            () -> FailoverConfig.builder().callTimeout(Duration.ZERO),
+            () -> RedisFailoverClient.builder().callTimeout(Duration.ZERO),
             "callTimeout must be 1 ms..3600000 ms, was 0 ms"),
         row(
-            () -> FailoverConfig.builder().startTimeout(Duration.ofMillis(-1)),
+            () -> RedisFailoverClient.builder().startTimeout(Duration.ofMillis(-1)),
             "startTimeout must be 0 ms..3600000 ms, was -1 ms"),
         row(
-            () -> FailoverConfig.builder().startTimeout(Duration.ofSeconds(Long.MAX_VALUE)),
+            () -> RedisFailoverClient.builder().startTimeout(Duration.ofSeconds(Long.MAX_VALUE)),
             "startTimeout must be 0 ms..3600000 ms, was PT2562047788015215H30M7S"),
         row(
-            () -> FailoverConfig.builder().warmConnections(-1),
+            () -> RedisFailoverClient.builder().warmConnections(-1),
             "warmConnections must be 0..1000, was -1"),
         row(
-            () -> FailoverConfig.builder().warmTimeout(Duration.ofMillis(-1)),
+            () -> RedisFailoverClient.builder().warmTimeout(Duration.ofMillis(-1)),
             "warmTimeout must be 0 ms..60000 ms, was -1 ms"),
         row(
             () -> FailoverConfig.builder().build(),
@@ -168,7 +170,7 @@ class SettingMessagesTest {
             () -> MonitorConfig.builder().voters("a:1").quorum(2).build(),
             "quorum must be 1..1 (the number of monitors), was 2"),
         row(
-            () -> MonitorConfig.builder().build(),
+            () -> MonitorConfig.builder().election(ElectionMode.VOTERS).build(),
             "voters must be set to the addresses of all monitors"),
         row(
             () -> MonitorConfig.builder().voters("a:1").listen("b:1").build(),
@@ -214,7 +216,10 @@ class SettingMessagesTest {
 
   static Stream<Arguments> relations() {
     return Stream.of(
-        row("monitors must be set when quorum is set", "quorum=2"),
+        row(
+            "monitors (in Java, voters) must be set when quorum is set. Without them, the failover mode is node election, which has no voters",
+            "quorum=2"),
+        row("monitors must be set when quorum is set", "staticNodes=true", "quorum=2"),
         row("quorum must be 1..1 (the number of monitors), was 2", "monitors=a:1", "quorum=2"),
         row("zones must be set when zone is set", "staticNodes=true", "zone=a"),
         row(

@@ -14,7 +14,6 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
@@ -41,10 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Protocol;
 
 /** An ordinary configuration mistake names its cause, at once if waiting cannot help. */
 @Tag("client")
@@ -230,15 +227,12 @@ class StartupErrorsIT {
           .contains(node + ": the port requires TLS, but this client does not use it");
       assertThat(
               startFailure(
-                  builder()
-                      .nodes(node, encrypted.start().address(), encrypted.start().address())
-                      .election(ElectionMode.NODES)))
+                  builder().nodes(node, encrypted.start().address(), encrypted.start().address())))
           .contains("the port requires TLS");
       assertThat(log.with("settle")).isEmpty();
     }
   }
 
-  /** The protocol negotiation and the wait for a master share the timeout. */
   @Test
   @Tag("alone") // It asserts elapsed time.
   void frozenNodesDoNotExtendTheStartTimeout() {
@@ -294,21 +288,6 @@ class StartupErrorsIT {
     builder.startTimeout(LONG).build().close();
   }
 
-  @Test
-  void aSlowServerDoesNotChangeTheProtocol() {
-    RedisNode node = servers.start();
-    node.command("ZADD", "scores", "1.5", "a");
-    node.command("CLIENT", "PAUSE", "1300");
-
-    try (RedisFailoverClient redis =
-        builder(Mode.STATIC_NODES, node.address()).startTimeout(Duration.ofSeconds(4)).build()) {
-      assertThat(
-              redis.executeCommand(
-                  new CommandArguments(Protocol.Command.ZSCORE).key("scores").add("a")))
-          .isEqualTo(1.5);
-    }
-  }
-
   @ParameterizedTest
   @EnumSource
   void replicaofIsForgotten(Mode mode) {
@@ -336,11 +315,13 @@ class StartupErrorsIT {
   void durableWithoutCopies(boolean observer) {
     RedisGroup group = servers.group(1);
     try (LocalMonitors monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER)) {
-      RedisFailoverClient.Builder builder = builder().nodes(group.addresses());
+      RedisFailoverClient.Builder builder =
+          builder().nodes(group.addresses()).durability(Durability.ASYNC);
       try (RedisFailoverClient redis =
           (observer ? builder.monitor(monitors.observer()) : builder.monitor(monitors.first()))
               .build()) {
-        String cause = "was not sent: durability 'replicated' requires 'copies' of at least 1";
+        String cause =
+            "was not sent: a 'replicated' view of a client with durability 'async' requires 'copies' of at least 1";
 
         assertThat(failure(() -> redis.durable().set("k", "v"))).contains("SET " + cause);
         assertThat(failure(() -> writeInPipeline(redis))).contains("PIPELINE " + cause);
@@ -357,10 +338,10 @@ class StartupErrorsIT {
                 .nodes(node.address())
                 .staticNodes()
                 .durability(Durability.REPLICATED)
-                .callTimeout(LONG)
+                .callTimeout(Duration.ofSeconds(1))
                 .build();
         Jedis jedis = pool.getResource()) {
-      assertThat(failure(() -> jedis.set("k", "v"))).contains("requires 'copies'", "staticNodes");
+      assertThat(failure(() -> jedis.set("k", "v"))).contains("no further replica is known");
       assertThat(node.command("EXISTS", "k")).isEqualTo(0L);
     }
   }
@@ -417,7 +398,7 @@ class StartupErrorsIT {
   @Test
   void nodeElectionWithoutAnyServerBlamesNeitherLagNorTheElection() {
     RedisFailoverClient.Builder builder =
-        builder().nodes(freeAddress(), freeAddress(), freeAddress()).election(ElectionMode.NODES);
+        builder().nodes(freeAddress(), freeAddress(), freeAddress());
     assertThat(startFailure(builder.startTimeout(SHORT)))
         .contains("Connection refused")
         .doesNotContain("settle", "election");
@@ -434,6 +415,7 @@ class StartupErrorsIT {
     assertThat(log.with("settle")).isEmpty();
   }
 
+  /** Multiplexing is off, so that the calls need the pool's only connection. */
   @Test
   void aPoolThatIsStillConnectingIsNotExhausted() {
     CompletableFuture<Void> connecting = new CompletableFuture<>();

@@ -39,7 +39,7 @@ class StarvedStartIT {
 
   @Test
   void timeWithoutCpuDoesNotCountTowardsTheTimeout() {
-    try (ServingJvm application = starting("election=nodes&startTimeout=8s")) {
+    try (ServingJvm application = starting("startTimeout=8s")) {
       withholdCpu(application, Duration.ofSeconds(8));
       assertThat(application.request("waits")).isEqualTo("true");
       group.nodes().forEach(RedisNode::thaw);
@@ -84,8 +84,8 @@ class StarvedStartIT {
   @CsvSource({"ElectionWarmUp, false", "ElectionWarmUp, true", "CircuitBreakerStateMachine, false"})
   void theRehearsalFollowsTheStart(String rehearsal, boolean asVoter) {
     String voter = "127.0.0.1:" + servers.ports().any("127.0.0.1");
-    String mode = asVoter ? "monitors=" + voter + "&listen=" + voter : "election=nodes";
-    try (ServingJvm application = starting(mode + "&startTimeout=1m")) {
+    String mode = asVoter ? "monitors=" + voter + "&listen=" + voter + "&" : "";
+    try (ServingJvm application = starting(mode + "startTimeout=1m")) {
       await()
           .failFast(() -> hasLoaded(rehearsal))
           .during(Duration.ofSeconds(3))
@@ -99,8 +99,7 @@ class StarvedStartIT {
 
   @Test
   void aClientThatClosesEarlyLeavesTheRehearsalToTheNext() {
-    try (ServingJvm application =
-        starting("election=nodes&startTimeout=0s", "election=nodes&startTimeout=1m")) {
+    try (ServingJvm application = starting("startTimeout=0s", "startTimeout=1m")) {
       group.nodes().forEach(RedisNode::thaw);
 
       assertThat(application.request("result")).isEqualTo("OK");
@@ -121,7 +120,7 @@ class StarvedStartIT {
             ServingJvm.java("-Xlog:class+load:file=" + loadedClasses),
             Application.class,
             Arrays.stream(settings)
-                .map(query -> "redis+failover://" + nodes + "?protocol=resp3&" + query)
+                .map(query -> "redis+failover://" + nodes + "?" + query)
                 .toList(),
             directory.resolve("errors.log"),
             line -> {});

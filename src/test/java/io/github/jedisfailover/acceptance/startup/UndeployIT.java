@@ -32,11 +32,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
 /** A closed client does not keep the class loader of an undeployed application alive. */
 class UndeployIT {
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "staticNodes=true consistency=monotonic",
-        "election=nodes cache.enabled=true sharedConnections=on jmx=true"
-      })
+  @ValueSource(strings = {"staticNodes=true consistency=monotonic", "cache.enabled=true jmx=true"})
   void theLibraryIsUnloadedWithTheApplication(String settings) throws Throwable {
     assertUnloaded(Application.class, "io.github.jedisfailover.", settings);
   }
@@ -186,7 +182,10 @@ class UndeployIT {
         Jedis reachable = bind(redis);
         bind(redis);
 
-        assertThat(Thread.getAllStackTraces().keySet()).isSubsetOf(earlier);
+        // The first two commands open their shared connections in the background.
+        assertThat(Thread.getAllStackTraces().keySet())
+            .filteredOn(thread -> !thread.getName().contains("-shared"))
+            .isSubsetOf(earlier);
         assertThat(reachable.sendCommand(OwnCommand.STRLEN, "k")).isEqualTo(5L);
       }
     }

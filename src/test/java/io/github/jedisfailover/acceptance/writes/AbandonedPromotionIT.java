@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
-import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
@@ -21,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A replicated write reaches only the second replica. The first is promoted, proves that it lacks
- * the write, and refuses the retry.
+ * A write reaches only the second replica. The first is promoted, proves that it lacks the write,
+ * and refuses the retry.
  */
 class AbandonedPromotionIT {
 
@@ -81,18 +79,10 @@ class AbandonedPromotionIT {
 
   private Future<Long> loseWrite(Retrying path, RetryPolicy policy) throws Exception {
     stage.master.command("CONFIG", "SET", "repl-ping-replica-period", "3600");
-    stage.source.promise = new WritePromise(1, "");
     stage.source.say(List.of(NodeView.master(proxy.address())));
     SharedConnections sharing =
-        path == Retrying.MULTIPLEXED ? SharedConnections.ON : SharedConnections.OFF;
-    client =
-        stage.client(
-            builder ->
-                builder
-                    .durability(Durability.REPLICATED)
-                    .copyTimeout(Waits.DEFAULT)
-                    .sharedConnections(sharing)
-                    .retry(policy));
+        path == Retrying.MULTIPLEXED ? SharedConnections.ALL : SharedConnections.OFF;
+    client = stage.client(builder -> builder.sharedConnections(sharing).retry(policy));
     await()
         .until(
             () ->
@@ -113,7 +103,6 @@ class AbandonedPromotionIT {
     held.execute();
     await().until(() -> stage.two.command("LLEN", "orders").equals(1L));
     stage.master.kill();
-    stage.master.startAsReplicaOf(stage.one); // It answers the WAIT behind each refused retry.
     stage.source.say(stage.one);
     held.disconnect();
     await().until(() -> stage.one.info("errorstats").containsKey("errorstat_NOREPLICAS"));

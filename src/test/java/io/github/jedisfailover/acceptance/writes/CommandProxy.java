@@ -11,9 +11,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.util.List;
+import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Relays one command and its reply at a time, so that a test can inject a fault at an exact
@@ -27,8 +30,17 @@ public final class CommandProxy implements AutoCloseable {
 
   /** A command in its wire format, and the client's port, which identifies the connection. */
   public record Request(int connection, String text) {
+    private static final Pattern MARKER_SCRIPT =
+        Pattern.compile("redis.call\\('select','\\d+'\\)return redis.call\\('(\\w+)'");
+
+    /** The script for a marker key counts as the command that it runs, and not as EVAL. */
     public boolean has(String word) {
-      return text.contains("\r\n" + word + "\r\n");
+      Matcher script = MARKER_SCRIPT.matcher(text);
+      String words =
+          script.find()
+              ? text.replaceFirst("EVAL", script.group(1).toUpperCase(Locale.ROOT))
+              : text;
+      return words.contains("\r\n" + word + "\r\n");
     }
   }
 

@@ -17,7 +17,6 @@ final class ObservedWrite {
 
   private final WriteStage stage;
   private final WritePath path;
-  private final Durability durability;
   private final SharedCounts counts = new SharedCounts();
   private final ToLongFunction<String> append;
   private Future<Object> call;
@@ -25,17 +24,12 @@ final class ObservedWrite {
   ObservedWrite(WriteStage stage, WritePath path, Durability durability) {
     this.stage = stage;
     this.path = path;
-    this.durability = durability;
     append = path.open(stage, durability, counts);
   }
 
-  boolean isReplicated() {
-    return durability == Durability.REPLICATED;
-  }
-
-  /** Writes another key, so that the path has its connection and knows the master's offset. */
-  private void warmUp() {
-    if (path == WritePath.MULTIPLEXED) {
+  /** Writes another key, so that the path has its connection. */
+  void warmUp() {
+    if (path.isMultiplexed()) {
       counts.repeatUntilShared(() -> append.applyAsLong(WARM_UP));
     } else {
       append.applyAsLong(WARM_UP);
@@ -61,7 +55,7 @@ final class ObservedWrite {
     Breakpoint breakpoint = stage.proxy.breakAt(word);
     start();
     int connection = breakpoint.awaitRequest().connection();
-    if (path == WritePath.MULTIPLEXED) {
+    if (path.isMultiplexed()) {
       List<Exchange> earlier = stage.proxy.exchanges(WARM_UP);
       assertThat(connection)
           .as("the connection of the last multiplexed write")

@@ -38,8 +38,7 @@ class PipelineAtCloseIT {
   private static final String WARNING = "open pipeline";
 
   /** With one connection, the next call shows a leak or an unread reply. */
-  private static final Map<String, Object> SETTINGS =
-      Map.of("preset", "standard", "pool.maxTotal", 1);
+  private static final Map<String, Object> SETTINGS = Map.of("pool.maxTotal", 1);
 
   private final RedisServers servers = RedisServers.open();
   private final RedisNode node = servers.start();

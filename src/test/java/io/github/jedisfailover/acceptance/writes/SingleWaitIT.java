@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
@@ -26,10 +27,16 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** A single WAIT runs on another connection than the writes that it must cover. */
+/**
+ * A single WAIT runs on another connection than the writes that it must cover. Only an {@code
+ * async} client has writes that no replica has.
+ */
 class SingleWaitIT {
   @AutoClose private final FaultStage stage = new FaultStage();
-  @AutoClose private final RedisFailoverClient redis = stage.client();
+
+  @AutoClose
+  private final RedisFailoverClient redis =
+      stage.client(builder -> builder.durability(Durability.ASYNC));
 
   /** Writes on a connection that stays borrowed, so that the next call gets an older one. */
   private AbstractTransaction writeElsewhere() {
@@ -185,6 +192,13 @@ class SingleWaitIT {
     redis.incr("n");
     stage.master.replicaOf(stage.one);
     Future<Long> waiting = stage.callers.submit(() -> redis.waitReplicas("n", 1, 0));
+    // A connection that opens in the background can notice the demotion before the call begins.
+    await("the call's marker at the old master")
+        .until(
+            () ->
+                waiting.isDone()
+                    || stage.master.info("errorstats").containsKey("errorstat_READONLY")
+                    || stage.master.calls("publish") > 0);
     announceOnceNoticed();
     assertThatThrownBy(() -> Waits.resultOf(waiting))
         .hasCauseInstanceOf(OutcomeUnknownException.class);

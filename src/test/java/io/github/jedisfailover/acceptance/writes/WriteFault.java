@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.writes;
 
 import static io.github.jedisfailover.acceptance.writes.ObservedWrite.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.testsupport.Waits;
@@ -17,11 +18,14 @@ enum WriteFault {
     }
   },
 
-  /** The master crashes before it reads the sent write. A transaction has not sent EXEC yet. */
+  /**
+   * The master crashes before it reads the sent write. A pooled transaction has not sent EXEC yet.
+   */
   CRASH_BEFORE {
     @Override
     void strike(WriteStage stage, ObservedWrite write) throws Exception {
       write.holdAt(KEY);
+      stage.awaitReplicated();
       assertLengths(stage, 0, 0);
       stage.crashDuring(write.call());
     }
@@ -32,6 +36,7 @@ enum WriteFault {
     @Override
     void strike(WriteStage stage, ObservedWrite write) throws Exception {
       Breakpoint held = write.holdAtCommit();
+      stage.awaitReplicated();
       stage.successor.promote(); // This ends the replication.
       held.execute();
       assertLengths(stage, 1, 0);
@@ -50,13 +55,15 @@ enum WriteFault {
     }
   },
 
-  /** The master replicates the write and replies, but crashes before it replies to WAIT. */
-  CRASH_IN_WAIT {
+  /** The master replies, but crashes before it replicates the write or its marker. */
+  CRASH_UNCONFIRMED {
     @Override
     void strike(WriteStage stage, ObservedWrite write) throws Exception {
-      write.holdAt("WAIT");
-      stage.awaitReplicated();
-      assertLengths(stage, 1, 1);
+      write.warmUp();
+      stage.successor.promote();
+      write.start();
+      await().until(() -> stage.master.command("LLEN", KEY).equals(1L));
+      assertLengths(stage, 1, 0);
       stage.crashDuring(write.call());
     }
   },
@@ -71,33 +78,15 @@ enum WriteFault {
     }
   },
 
-  /**
-   * The user may not run WAIT from the first write on. A client multiplexes no replicated write
-   * before WAIT has succeeded, so only {@link #WAIT_REVOKED} reaches that connection.
-   */
-  WAIT_DENIED {
-    @Override
-    void strike(WriteStage stage, ObservedWrite write) throws Exception {
-      stage.permitWait(false);
-      if (write.isReplicated()) {
-        write.start();
-        assertWaitRefused(stage, write);
-      } else {
-        resume(write.holdAt(KEY));
-        Waits.resultOf(write.call());
-        assertThat(stage.proxy.exchanges("WAIT")).isEmpty();
-      }
-    }
-  },
-
-  /** The user loses the permission for WAIT while the write is in flight. */
-  WAIT_REVOKED {
+  /** The user loses the permission for INFO while the write is in flight. */
+  INFO_REVOKED {
     @Override
     void strike(WriteStage stage, ObservedWrite write) throws Exception {
       Breakpoint held = write.holdAt(KEY);
-      stage.permitWait(false);
+      stage.permitInfo(false);
       resume(held);
-      assertWaitRefused(stage, write);
+      Waits.resultOf(write.call());
+      stage.permitInfo(true);
     }
   };
 
@@ -111,10 +100,5 @@ enum WriteFault {
   private static void assertLengths(WriteStage stage, long atMaster, long atSuccessor) {
     assertThat(stage.master.command("LLEN", KEY)).as("at the master").isEqualTo(atMaster);
     assertThat(stage.successor.command("LLEN", KEY)).as("at the successor").isEqualTo(atSuccessor);
-  }
-
-  private static void assertWaitRefused(WriteStage stage, ObservedWrite write) throws Exception {
-    Waits.resultOf(write.call());
-    assertThat(stage.proxy.exchanges("WAIT")).anyMatch(wait -> wait.reply().startsWith("-NOPERM"));
   }
 }

@@ -20,7 +20,11 @@ import redis.clients.jedis.util.Pool;
 /** The ways in which a write reaches its socket. Each appends one element to a list. */
 public enum WritePath {
   POOLED,
-  /** Replicated writes have their own shared connection, with another implementation. */
+  /** The next four have no shared connections either, like large pipelines and transactions. */
+  POOLED_PIPELINE,
+  POOLED_MULTI,
+  POOLED_TRANSACT,
+  POOLED_DEFERRED_MULTI,
   MULTIPLEXED,
   PIPELINE,
   MULTI,
@@ -53,20 +57,24 @@ public enum WritePath {
   private static final String ELEMENT = "x".repeat(200);
 
   boolean isTransaction() {
-    return this == MULTI
-        || this == TRANSACT
-        || this == DEFERRED_MULTI
-        || this == JEDIS_TRANSACTION
-        || this == AS_POOL_MULTI;
+    return name().contains("MULTI") && this != MULTIPLEXED || name().contains("TRANSACT");
+  }
+
+  private boolean sharesNothing() {
+    return name().startsWith("POOLED");
+  }
+
+  boolean isMultiplexed() {
+    return !sharesNothing() && this != AS_POOL_BOUND;
   }
 
   /** Opens a client, and returns a function that appends to a key and returns the reply. */
   ToLongFunction<String> open(WriteStage stage, Durability durability, SharedCounts counts) {
     if (this == BORROWED_JEDIS) {
-      JedisFailoverPool pool = stage.pool(durability);
+      JedisFailoverPool pool = stage.pool(durability, builder -> builder.metrics(counts));
       return key -> borrowed(pool, jedis -> jedis.rpush(key, ELEMENT));
     }
-    SharedConnections sharing = this == MULTIPLEXED ? SharedConnections.ON : SharedConnections.OFF;
+    SharedConnections sharing = sharesNothing() ? SharedConnections.OFF : SharedConnections.ALL;
     RedisFailoverClient client =
         stage.client(durability, builder -> builder.sharedConnections(sharing).metrics(counts));
     if (this == AS_POOL_KEPT) {
@@ -79,10 +87,12 @@ public enum WritePath {
   public long append(RedisFailoverClient client, String key) {
     return switch (this) {
       case POOLED, MULTIPLEXED -> client.rpush(key, ELEMENT);
-      case PIPELINE -> pipelined(client.pipelined(), key);
-      case MULTI -> committed(client.multi(), key);
-      case TRANSACT -> client.transact(transaction -> transaction.rpush(key, ELEMENT));
-      case DEFERRED_MULTI -> committed(SpringCalls.MULTI.marked(client::multi), key);
+      case PIPELINE, POOLED_PIPELINE -> pipelined(client.pipelined(), key);
+      case MULTI, POOLED_MULTI -> committed(client.multi(), key);
+      case TRANSACT, POOLED_TRANSACT ->
+          client.transact(transaction -> transaction.rpush(key, ELEMENT));
+      case DEFERRED_MULTI, POOLED_DEFERRED_MULTI ->
+          committed(SpringCalls.MULTI.marked(client::multi), key);
       case JEDIS_PIPELINE -> pipelined(client.as(RedisClient.class).pipelined(), key);
       case JEDIS_TRANSACTION -> committed(client.as(RedisClient.class).multi(), key);
       case AS_POOL_COMMAND -> borrowed(client.asPool(), jedis -> jedis.rpush(key, ELEMENT));

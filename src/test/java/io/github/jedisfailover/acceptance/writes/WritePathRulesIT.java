@@ -2,15 +2,18 @@ package io.github.jedisfailover.acceptance.writes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.writes.CommandProxy.Breakpoint;
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Map;
@@ -94,45 +97,60 @@ class WritePathRulesIT {
 
   @ParameterizedTest
   @MethodSource("borrowedWrites")
-  void aBorrowedJedisReadsButSendsNoReplicatedWriteUntilWaitIsGranted(Consumer<Jedis> write) {
+  void aBorrowedJedisReadsButSendsNoReplicatedWriteUntilInfoIsGranted(Consumer<Jedis> write) {
     try (RedisServers servers = RedisServers.open();
-        WriteStage stage = new WriteStage(servers)) {
+        WriteStage stage = new WriteStage(servers);
+        LogLines log = LogLines.from(Level.WARN)) {
       stage.master.command("SET", "greeting", "hello");
-      stage.permitWait(false);
+      stage.permitInfo(false);
       JedisFailoverPool pool = stage.pool(Durability.REPLICATED);
+      awaitDenial(log);
       try (Jedis jedis = pool.getResource()) {
         assertThat(jedis.get("greeting")).isEqualTo("hello");
         for (int attempt = 0; attempt < 2; attempt++) {
           assertThatThrownBy(() -> write.accept(jedis))
-              .isExactlyInstanceOf(NotAppliedException.class)
-              .hasMessageContaining("WAIT");
+              .isExactlyInstanceOf(MasterUnavailableException.class)
+              .hasMessageContaining("+info");
           assertThat(jedis.isBroken()).isFalse();
           assertThat(jedis.echo("usable")).isEqualTo("usable");
         }
         assertThat(stage.proxy.exchanges(KEY)).as("sent writes").isEmpty();
       }
 
-      stage.permitWait(true);
+      stage.permitInfo(true);
 
       try (Jedis jedis = pool.getResource()) {
+        await()
+            .pollInSameThread()
+            .ignoreException(MasterUnavailableException.class)
+            .until(() -> jedis.del(KEY) == 0);
         write.accept(jedis);
       }
       assertThat(stage.successor.command("LLEN", KEY)).isEqualTo(1L);
     }
   }
 
+  private static void awaitDenial(LogLines log) {
+    await().until(() -> !log.with("denies INFO").isEmpty());
+  }
+
   @Test
-  void aJedisThatStaysBorrowedWritesOnceWaitIsGranted() {
+  void aJedisThatStaysBorrowedWritesOnceInfoIsGranted() {
     try (RedisServers servers = RedisServers.open();
-        WriteStage stage = new WriteStage(servers)) {
-      stage.permitWait(false);
+        WriteStage stage = new WriteStage(servers);
+        LogLines log = LogLines.from(Level.WARN)) {
+      stage.permitInfo(false);
       try (Jedis jedis = stage.pool(Durability.REPLICATED).getResource()) {
+        awaitDenial(log);
         assertThatThrownBy(() -> jedis.rpush(KEY, "refused"))
-            .isExactlyInstanceOf(NotAppliedException.class);
+            .isExactlyInstanceOf(MasterUnavailableException.class);
 
-        stage.permitWait(true);
+        stage.permitInfo(true);
 
-        assertThat(jedis.rpush(KEY, "accepted")).isOne();
+        await()
+            .pollInSameThread()
+            .ignoreException(MasterUnavailableException.class)
+            .until(() -> jedis.rpush(KEY, "accepted") == 1);
       }
     }
   }

@@ -70,15 +70,20 @@ final class WriteStage implements AutoCloseable {
   }
 
   JedisFailoverPool pool(Durability durability) {
-    JedisFailoverPool pool =
+    return pool(durability, builder -> {});
+  }
+
+  JedisFailoverPool pool(Durability durability, Consumer<JedisFailoverPool.Builder> more) {
+    JedisFailoverPool.Builder builder =
         JedisFailoverPool.builder()
             .nodes(proxy.address(), successor.address())
             .source(source)
             .clientConfig(FaultStage.CONNECTIONS)
             .callTimeout(Waits.NEVER_EXPIRES)
             .copyTimeout(Waits.DEFAULT)
-            .durability(durability)
-            .build();
+            .durability(durability);
+    more.accept(builder);
+    JedisFailoverPool pool = builder.build();
     closers.add(pool::close);
     return pool;
   }
@@ -87,8 +92,8 @@ final class WriteStage implements AutoCloseable {
     return callers.submit(call);
   }
 
-  void permitWait(boolean permitted) {
-    master.command("ACL", "SETUSER", "default", permitted ? "+wait" : "-wait");
+  void permitInfo(boolean permitted) {
+    master.command("ACL", "SETUSER", "default", permitted ? "+info" : "-info");
   }
 
   void awaitReplicated() {

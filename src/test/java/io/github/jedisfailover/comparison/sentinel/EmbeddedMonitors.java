@@ -94,10 +94,8 @@ final class EmbeddedMonitors extends ListeningMonitors {
             .nodes(nodes)
             .monitor(sharedConfig().build())
             .callTimeout(timeout);
-    if (setup.copies() > 0) {
-      client.durability(Durability.REPLICATED);
-    }
-    return client.build();
+    // Sentinel's application waits for no replica, so only scenarios with copies do so here.
+    return client.durability(setup.copies() > 0 ? Durability.REPLICATED : Durability.ASYNC).build();
   }
 
   @Override

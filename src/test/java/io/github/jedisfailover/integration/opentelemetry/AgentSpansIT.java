@@ -7,6 +7,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
@@ -98,7 +99,7 @@ class AgentSpansIT {
       checkJedisTypes(softly, traces, master, oldest);
       softly.assertThat(traces.get("last")).extracting(Span::name).containsExactly("INCR");
       softly.assertThat(master.calls("pexpireat")).as("markers").isGreaterThan(CALLS);
-      softly.assertThat(spans).noneMatch(s -> s.name().matches("SET|PEXPIRE.*|DEL"));
+      softly.assertThat(spans).noneMatch(s -> s.name().matches("SET|PEXPIRE.*|DEL|EVAL|SELECT"));
       softly.assertAll();
     }
   }
@@ -144,8 +145,7 @@ class AgentSpansIT {
       jvm.awaitThat("the leader sends heartbeats", () -> replica.calls("publish") > heartbeats + 3);
       jvm.awaitThat("the client touches keys", () -> group.master().calls("touch") > 0);
       jvm.awaitThat(
-          "the idle clients delete their marker keys",
-          () -> List.of().equals(group.master().command("KEYS", "jedis-failover-sent-*")));
+          "the idle clients delete their marker keys", () -> Markers.at(group.master()).isEmpty());
       return clientSpans(jvm.finish().lines().toList());
     }
   }

@@ -39,8 +39,7 @@ public final class MultiplexedProgram {
   /** The prefix of the traces with {@code retryWrites} and without multiplexing. */
   static final String POOLED = "pooled ";
 
-  /** Without a protocol, the start negotiates one on a connection that agents see. */
-  private static final String SETTINGS = "?election=nodes&copies=1&readFrom=master&protocol=resp2";
+  private static final String SETTINGS = "?copies=1&readFrom=master";
 
   private static final SharedCounts COUNTS = new SharedCounts();
 
@@ -48,10 +47,9 @@ public final class MultiplexedProgram {
 
   public static void main(String[] arguments) throws IOException {
     boolean spring = Boolean.parseBoolean(arguments[1]);
-    try (RedisFailoverClient plain = open(arguments[0], "&sharedConnections=on");
-        RedisFailoverClient marking = open(arguments[0], "&sharedConnections=on&retryWrites=true");
-        RedisFailoverClient pooled =
-            open(arguments[0], "&sharedConnections=off&retryWrites=true")) {
+    try (RedisFailoverClient plain = open(arguments[0], "&retryWrites=false");
+        RedisFailoverClient marking = open(arguments[0], "");
+        RedisFailoverClient pooled = open(arguments[0], "&sharedConnections=off")) {
       callEachKind(plain, "", spring);
       callEachKind(marking, MARKED, spring);
       trace("pooled", 1, () -> writeInEachForm(pooled));

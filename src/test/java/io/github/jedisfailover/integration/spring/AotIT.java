@@ -65,7 +65,6 @@ class AotIT {
           build.classes().resolve("application.properties"),
           """
           jedis-failover.nodes=127.0.0.1:%d
-          jedis-failover.election=nodes
           jedis-failover.observations=true
           management.endpoints.web.exposure.include=health,metrics
           management.endpoint.health.show-details=always

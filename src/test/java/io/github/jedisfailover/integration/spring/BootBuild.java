@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
  */
 record BootBuild(Path directory, String classPath) {
   static final String BOOT_3 = "3.5.16";
-  static final String BOOT_4 = "4.2.0";
+  static final String BOOT_4 = "4.2.1";
 
   private static final String JEDIS = "redis.clients:jedis";
   private static final String POM =
@@ -57,7 +57,7 @@ record BootBuild(Path directory, String classPath) {
         Files.writeString(directory.resolve("pom.xml"), POM.formatted(boot, elements)).toString(),
         "-Dmaven.repo.local=" + System.getProperty("build.repository"),
         "-Dmdep.outputFile=" + jars,
-        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath");
     String library = Path.of("target", "classes").toAbsolutePath().toString();
     return new BootBuild(
         classes.getParent(),

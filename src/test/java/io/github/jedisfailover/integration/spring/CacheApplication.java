@@ -24,7 +24,6 @@ final class CacheApplication {
         .withConfiguration(AutoConfigurations.of(configurations))
         .withPropertyValues(
             "spring.cache.type=redis",
-            "jedis-failover.election=nodes",
             "jedis-failover.nodes=" + server.address(),
             "jedis-failover.reactive=true",
             "jedis-failover.start-timeout=60s",

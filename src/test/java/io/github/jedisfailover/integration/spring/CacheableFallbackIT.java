@@ -69,7 +69,7 @@ class CacheableFallbackIT {
     servers.close();
   }
 
-  private ApplicationContextRunner application(List<RedisNode> nodes, String mode) {
+  private ApplicationContextRunner application(List<RedisNode> nodes) {
     return new ApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
@@ -88,7 +88,6 @@ class CacheableFallbackIT {
             "spring.cache.type=redis",
             "jedis-failover.cacheable-fallback=true",
             "jedis-failover.call-timeout=2s",
-            "jedis-failover." + mode,
             "jedis-failover.nodes="
                 + nodes.stream()
                     .map(node -> "localhost:" + node.address().port())
@@ -120,7 +119,7 @@ class CacheableFallbackIT {
   @Test
   void lettucesTimeoutDoesNotDelayTheFallback() {
     RedisNode node = servers.start();
-    application(List.of(node), "preset=recommended")
+    application(List.of(node))
         .withPropertyValues(
             "jedis-failover.compatibility=lettuce",
             "jedis-failover.call-timeout=",
@@ -141,7 +140,7 @@ class CacheableFallbackIT {
   @CsvSource({"false, 2, false", "true, 2, false", "true, 0, false", "true, 2, true"})
   void anOutageIsAMissUntilTheServersReturn(boolean frozen, int replicas, boolean near) {
     List<RedisNode> nodes = servers.group(replicas).nodes();
-    application(nodes, "election=nodes")
+    application(nodes)
         .withPropertyValues("jedis-failover.cache.enabled=" + near)
         .run(
             context -> {
@@ -183,7 +182,8 @@ class CacheableFallbackIT {
   void replicasServeHitsAndOnlyTheOptionalPutIsSkipped() {
     RedisGroup group = servers.group(1);
     RedisNode master = group.master();
-    application(group.nodes(), "static-nodes=true")
+    application(group.nodes())
+        .withPropertyValues("jedis-failover.static-nodes=true")
         .run(
             context -> {
               Prices prices = context.getBean(Prices.class);
@@ -221,7 +221,7 @@ class CacheableFallbackIT {
   @Test
   void otherFailuresReachTheCaller() {
     RedisNode server = servers.start();
-    application(List.of(server), "static-nodes=true")
+    application(List.of(server))
         .run(
             context -> {
               Prices prices = context.getBean(Prices.class);
@@ -247,7 +247,7 @@ class CacheableFallbackIT {
   void aServerWithoutFreeMemoryOnlySkipsThePut() {
     RedisNode server = servers.start();
     server.command("CONFIG", "SET", "maxmemory", "1");
-    application(List.of(server), "static-nodes=true")
+    application(List.of(server))
         .run(
             context -> {
               assertThat(context.getBean(Prices.class).plain("pear", () -> 1)).isOne();
@@ -258,7 +258,7 @@ class CacheableFallbackIT {
   @Test
   void anOutageThrowsByDefault() {
     RedisNode server = servers.start();
-    application(List.of(server), "static-nodes=true")
+    application(List.of(server))
         .withPropertyValues("jedis-failover.cacheable-fallback=")
         .run(
             context -> {

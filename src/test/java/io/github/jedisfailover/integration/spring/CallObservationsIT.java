@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.integration.opentelemetry.OpenTelemetryCalls;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.micrometer.common.KeyValue;
@@ -41,8 +40,6 @@ import redis.clients.jedis.Transaction;
 /** Spring Boot records an observation for each call. */
 class CallObservationsIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(0);
-
-  private static final String STANDARD = "jedis-failover.preset=standard";
 
   private final List<Observation.Context> observed = new CopyOnWriteArrayList<>();
 
@@ -97,39 +94,16 @@ class CallObservationsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "recommended,,1",
-    "standard,,1",
-    "standard,false,0",
-    ",,0",
-    "read-heavy,,0",
-    ",true,1"
-  })
-  void thePropertyOverridesThePreset(String preset, String property, int expected) {
+  @CsvSource({"'', 1", "true, 1", "false, 0"})
+  void callsAreObservedUnlessThePropertyIsFalse(String property, int expected) {
     ApplicationContextRunner application =
-        application()
-            .withPropertyValues(
-                "jedis-failover.static-nodes=true",
-                "jedis-failover.preset=" + (preset == null ? "" : preset),
-                "jedis-failover.observations=" + (property == null ? "" : property));
+        application().withPropertyValues("jedis-failover.observations=" + property);
     assertThat(observationsOfOneCall(application)).isEqualTo(expected);
-  }
-
-  @Test
-  void thePresetMayComeFromTheUriOrACustomizer() {
-    String uri = "jedis-failover.uri=redis+failover://" + nodes() + "?preset=standard";
-    assertThat(observationsOfOneCall(application().withPropertyValues(uri))).isOne();
-    JedisFailoverBuilderCustomizer preset = builder -> builder.preset(Preset.STANDARD);
-    assertThat(
-            observationsOfOneCall(
-                application().withBean(JedisFailoverBuilderCustomizer.class, () -> preset)))
-        .isOne();
   }
 
   @Test
   void anObservationHasItsParentAndLettucesTags() {
     application()
-        .withPropertyValues(STANDARD)
         .run(
             context -> {
               Observation request =
@@ -159,7 +133,6 @@ class CallObservationsIT {
   })
   void anErrorQuotesNoKeyOrValue(String error, String type) {
     application()
-        .withPropertyValues(STANDARD)
         .run(
             context -> {
               RedisFailoverClient redis = context.getBean(RedisFailoverClient.class);
@@ -176,7 +149,6 @@ class CallObservationsIT {
   @Test
   void theCommandsBeforeMultiAreObserved() {
     application()
-        .withPropertyValues(STANDARD)
         .run(
             context -> {
               RedisAtomicLong counter =
@@ -192,7 +164,6 @@ class CallObservationsIT {
   @Test
   void theCallsOfAPoolObjectAreObserved() {
     application()
-        .withPropertyValues(STANDARD)
         .run(
             context -> {
               RedisFailoverClient redis = context.getBean(RedisFailoverClient.class);
@@ -231,7 +202,6 @@ class CallObservationsIT {
 
   private ApplicationContextRunner observedBy(CallObserver own) {
     return application()
-        .withPropertyValues(STANDARD)
         .withBean(CallObserver.class, () -> own)
         .withInitializer(
             context ->
@@ -246,7 +216,6 @@ class CallObservationsIT {
   void theRegistryMayDependOnRedis() {
     ApplicationContextRunner application =
         withoutRegistry()
-            .withPropertyValues(STANDARD)
             .withBean(
                 ObservationRegistry.class,
                 this::registry,
@@ -256,7 +225,7 @@ class CallObservationsIT {
 
   @Test
   void neitherARegistryNorMicrometerIsNeeded() {
-    ApplicationContextRunner application = withoutRegistry().withPropertyValues(STANDARD);
+    ApplicationContextRunner application = withoutRegistry();
     application.run(CallObservationsIT::increment);
     application
         .withClassLoader(new FilteredClassLoader(ObservationRegistry.class))

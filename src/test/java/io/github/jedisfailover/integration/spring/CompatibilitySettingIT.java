@@ -50,8 +50,7 @@ class CompatibilitySettingIT {
   private static ApplicationContextRunner application(String... properties) {
     return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(JedisFailoverAutoConfiguration.class))
-        .withPropertyValues(
-            "jedis-failover.nodes=" + node.address(), "jedis-failover.election=nodes")
+        .withPropertyValues("jedis-failover.nodes=" + node.address())
         .withPropertyValues(properties);
   }
 
@@ -67,21 +66,14 @@ class CompatibilitySettingIT {
 
   @ParameterizedTest(name = "{0}, timeout {1}, {2}")
   @CsvSource({
-    "'', '', enabled=true, JEDIS 10000 2000 REPLICA_PREFERRED, ''",
-    "'', 250ms, enabled=true, JEDIS 10000 250 REPLICA_PREFERRED, limits only the wait",
-    "jedis, 250ms, preset=conservative, JEDIS 60000 250 MASTER, limits only the wait",
-    "jedis, 250ms, call-timeout=10s, JEDIS 10000 250 REPLICA_PREFERRED, ''",
-    "'', '', preset=recommended, JEDIS 15000 2000 REPLICA_PREFERRED, ''",
-    "'', 250ms, preset=recommended, JEDIS 15000 250 REPLICA_PREFERRED, for up to 15000 ms",
-    "'', 1s, uri=redis://localhost?preset=recommended, JEDIS 15000 1000 REPLICA_PREFERRED, 15000 ms",
-    "lettuce, '', preset=recommended, LETTUCE 60000 60000 MASTER, ''",
-    "lettuce, 2s, preset=recommended, LETTUCE 2000 2000 MASTER, call-timeout to 15s or more",
-    "lettuce, 10s, preset=recommended, LETTUCE 10000 10000 MASTER, call-timeout to 15s or more",
-    "lettuce, 15s, preset=recommended, LETTUCE 15000 15000 MASTER, ''",
-    "lettuce, '', preset=standard, LETTUCE 60000 60000 MASTER, ''",
+    "'', '', enabled=true, JEDIS 15000 2000 REPLICA_PREFERRED, ''",
+    "'', 250ms, enabled=true, JEDIS 15000 250 REPLICA_PREFERRED, for up to 15000 ms",
+    "jedis, 250ms, preset=conservative, JEDIS 60000 250 MASTER, ''",
+    "jedis, 250ms, call-timeout=15s, JEDIS 15000 250 REPLICA_PREFERRED, ''",
+    "lettuce, '', enabled=true, LETTUCE 60000 60000 MASTER, ''",
     "LETTUCE, 250, enabled=true, LETTUCE 250 250 MASTER, too short to outlast a failover",
-    "lettuce, 2s, enabled=true, LETTUCE 2000 2000 MASTER, too short to outlast a failover",
-    "lettuce, 10s, enabled=true, LETTUCE 10000 10000 MASTER, ''",
+    "lettuce, 10s, enabled=true, LETTUCE 10000 10000 MASTER, call-timeout to 15s or more",
+    "lettuce, 15s, enabled=true, LETTUCE 15000 15000 MASTER, ''",
     "lettuce, 0, enabled=true, LETTUCE 3600000 3600000 MASTER, ''",
     "lettuce, 30d, enabled=true, LETTUCE 3600000 3600000 MASTER, ''",
     "lettuce, 250ms, call-timeout=5s, LETTUCE 5000 250 MASTER, ''",

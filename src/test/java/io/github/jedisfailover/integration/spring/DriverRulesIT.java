@@ -80,7 +80,6 @@ class DriverRulesIT {
     client =
         RedisFailoverClient.builder()
             .nodes(node.address())
-            .staticNodes()
             .callTimeout(Duration.ofSeconds(3))
             .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build())
             .build();
@@ -178,7 +177,7 @@ class DriverRulesIT {
   @EnumSource(Way.class)
   void commonServerCommandsCanBeQueued(Way way) {
     connect(RedisProtocol.RESP3);
-    template.opsForValue().set("key", "value");
+    node.command("SET", "key", "value"); // A write of the client would add its marker key.
 
     assertThat(run(way, RedisConnection::ping)).isEqualTo("PONG");
     assertThat(run(way, c -> c.echo(bytes("hello")))).isEqualTo(bytes("hello"));

@@ -25,14 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
 
 /**
- * Node election and the monitor's credentials can be set by name for each client type. Only the
- * user {@code monitor} has the permissions to lead.
+ * The monitor's credentials can be set by name for each client type. Only the user {@code monitor}
+ * has the permissions to lead.
  */
 class ElectionSettingsIT {
   private static final ApplicationContextRunner SPRING =
@@ -44,7 +45,7 @@ class ElectionSettingsIT {
                   JedisFailoverMetricsAutoConfiguration.class,
                   DataRedisAutoConfiguration.class))
           .withBean(SimpleMeterRegistry.class)
-          .withPropertyValues("jedis-failover.election=nodes", "jedis-failover.start-timeout=60s");
+          .withPropertyValues("jedis-failover.start-timeout=60s");
 
   private static RedisServers servers;
   private static RedisGroup group;
@@ -59,6 +60,7 @@ class ElectionSettingsIT {
     for (RedisNode node : group.nodes()) {
       node.command(
           "ACL", "SETUSER app on >a ~* +@all -@dangerous +info +role +acl|whoami".split(" "));
+      node.command("ACL", "SETUSER cautious on >c ~* +@all -@dangerous".split(" "));
       node.command("ACL", ("SETUSER monitor on >m " + rules).split(" "));
     }
   }
@@ -73,11 +75,10 @@ class ElectionSettingsIT {
       return builder.uri(
           "redis+failover://app:a@"
               + nodes
-              + "?election=nodes&monitorUser=monitor&monitorPassword=m&startTimeout=60s");
+              + "?monitorUser=monitor&monitorPassword=m&startTimeout=60s");
     }
     Properties properties = new Properties();
     properties.setProperty("redis.nodes", nodes);
-    properties.setProperty("redis.election", "nodes");
     properties.setProperty("redis.user", "app");
     properties.setProperty("redis.password", "a");
     properties.setProperty("redis.monitor-user", "monitor");
@@ -150,8 +151,28 @@ class ElectionSettingsIT {
   }
 
   @Test
+  void springNamesTheNodeAndTheRuleIfTheApplicationsUserLacksInfo() {
+    springAsApp()
+        .withPropertyValues("jedis-failover.user=cautious", "jedis-failover.password=c")
+        .withPropertyValues(
+            "jedis-failover.monitor-user=monitor", "jedis-failover.monitor-password=m")
+        .run(
+            context -> {
+              FailureAnalysis analysis =
+                  new NoMasterFailureAnalyzer().analyze(context.getStartupFailure());
+              assertThat(analysis.getDescription())
+                  .startsWith("Redis rejects the application's user")
+                  .contains(group.master() + " denies INFO", "ACL SETUSER cautious +info");
+              assertThat(analysis.getAction())
+                  .contains("jedis-failover.durability")
+                  .doesNotContain("start-timeout");
+            });
+  }
+
+  @Test
   void connectionDetailsWithOnlyAddressesKeepTheMode() {
     SPRING
+        .withPropertyValues("jedis-failover.election=nodes")
         .withBean(JedisFailoverConnectionDetails.class, () -> () -> List.of(group.addresses()))
         .run(context -> awaitLead(context.getBean(RedisFailoverClient.class)::dump));
   }

@@ -15,9 +15,9 @@ class ExpectedMembersIT {
   @ParameterizedTest
   @CsvSource({
     BootBuild.BOOT_3 + ", 3.52.0",
-    "4.0.9, 4.8.0",
-    "4.1.2, 4.8.0",
-    BootBuild.BOOT_4 + ", 4.8.0"
+    "4.0.9, 4.9.0",
+    "4.1.4, 4.9.0",
+    BootBuild.BOOT_4 + ", 4.9.0"
   })
   void eachMemberExists(String boot, String redisson, @TempDir Path directory) throws Exception {
     BootTests.run(

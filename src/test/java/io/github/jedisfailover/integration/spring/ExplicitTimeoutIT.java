@@ -21,8 +21,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
 /**
- * With {@code retry-writes}, an explicit socket timeout ends a {@code PUBLISH} even if it equals
- * the default. A write with a marker outlasts it.
+ * An explicit socket timeout ends a {@code PUBLISH} even if it equals the default. A write with a
+ * marker outlasts it.
  */
 @NeedsRedis7("PEXPIRETIME")
 class ExplicitTimeoutIT {
@@ -44,27 +44,38 @@ class ExplicitTimeoutIT {
                 AutoConfigurations.of(
                     JedisFailoverAutoConfiguration.class, DataRedisAutoConfiguration.class))
             .withPropertyValues(
-                "jedis-failover.nodes=" + node.address(),
-                "jedis-failover.election=nodes",
-                "jedis-failover.retry-writes=true",
-                "jedis-failover.call-timeout=60s");
+                "jedis-failover.nodes=" + node.address(), "jedis-failover.call-timeout=60s");
     ApplicationContextRunner timed = plain.withPropertyValues("spring.data.redis.timeout=2s");
 
     plain.run(
         unset ->
             timed.run(
-                boot -> plain.run(changed -> stall(client(unset), client(boot), client(changed)))));
+                boot ->
+                    plain.run(
+                        changed ->
+                            plain.run(
+                                publisher ->
+                                    stall(
+                                        client(unset),
+                                        client(boot),
+                                        client(changed),
+                                        client(publisher))))));
   }
 
+  /** Two calls of one client could share a connection, and then count as one blocked client. */
   private void stall(
-      RedisFailoverClient unset, RedisFailoverClient boot, RedisFailoverClient changed) {
+      RedisFailoverClient unset,
+      RedisFailoverClient boot,
+      RedisFailoverClient changed,
+      RedisFailoverClient publisher) {
     changed.settings().socketTimeout(Duration.ofSeconds(2));
-    unset.settings().change("connectionTimeout", "5s");
+    List.of(unset, publisher)
+        .forEach(client -> client.settings().change("connectionTimeout", "5s"));
     // Create the marker keys, so that the pause holds the writes themselves.
-    List.of(unset, boot, changed).forEach(client -> client.set("first", "write"));
+    List.of(unset, boot, changed, publisher).forEach(client -> client.set("first", "write"));
     node.command("CLIENT", "PAUSE", "60000", "WRITE");
 
-    Future<Long> waiting = publish(unset);
+    Future<Long> waiting = publish(publisher);
     List<Future<Long>> writes =
         List.of(
             start(() -> unset.incr("unset")),

@@ -48,7 +48,6 @@ class FactorySettingsIT {
       var builder =
           RedisFailoverClient.builder()
               .nodes(node.address())
-              .staticNodes()
               .startTimeout(Waits.DEFAULT)
               .settings(
                   Map.of(
@@ -119,7 +118,6 @@ class FactorySettingsIT {
       try (RedisFailoverClient client =
           RedisFailoverClient.builder()
               .nodes("127.0.0.1:" + servers.ports().any(RedisServers.LOOPBACK))
-              .staticNodes()
               .addressMapper(any -> new HostAndPort(RedisServers.LOOPBACK, port))
               .startTimeout(Duration.ZERO)
               .build()) {

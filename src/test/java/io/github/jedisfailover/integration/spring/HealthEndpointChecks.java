@@ -3,7 +3,6 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import java.lang.reflect.Method;
@@ -15,10 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -31,13 +28,7 @@ class HealthEndpointChecks {
   private static final RedisGroup GROUP = SERVERS.group(2);
 
   @EnableAutoConfiguration
-  static class Application {
-    @Bean
-    @ConditionalOnProperty("customized")
-    JedisFailoverBuilderCustomizer preset() {
-      return builder -> builder.preset(Preset.RECOMMENDED);
-    }
-  }
+  static class Application {}
 
   @BeforeAll
   static void degrade() {
@@ -54,24 +45,18 @@ class HealthEndpointChecks {
       delimiter = '|',
       textBlock =
           """
-          jedis-failover.preset=Recommended                               |                     | UP
-          jedis-failover.uri=redis+failover://unused?preset=recommended   |                     | UP
-          customized=true                                                 |                     | UP
-          eureka.client.healthcheck.enabled=true                          |                     | UP
-          jedis-failover.preset=standard                                  |                     | DEGRADED
-          customized=true | =down,out-of-service,degraded,up,unknown                            | DEGRADED
-          eureka.client.healthcheck.enabled=true                          | [0]=degraded        | DEGRADED
+                                                   | UP
+          =down,out-of-service,degraded,up,unknown | DEGRADED
+          [0]=degraded                             | DEGRADED
           """)
-  void onlyThePresetAndEurekaKeepItUp(String property, String order, String expected) {
+  void itStaysUpUnlessTheApplicationSetsAnOrder(String order, String expected) {
     String nodes =
         Arrays.stream(GROUP.addresses()).map(Object::toString).collect(Collectors.joining(","));
     try (ConfigurableApplicationContext context =
         new SpringApplicationBuilder(Application.class)
             .web(WebApplicationType.NONE)
             .properties(
-                property,
                 "jedis-failover.nodes=" + nodes,
-                "jedis-failover.election=nodes",
                 "spring.main.banner-mode=off",
                 "spring.data.redis.repositories.enabled=false",
                 "management.health.diskspace.enabled=false")

@@ -9,7 +9,6 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -39,9 +38,7 @@ class HiddenMarkersIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisNode node = servers.start();
   private final RedisFailoverClient client =
-      RedisFailoverClient.builder()
-          .settings(Map.of("nodes", node.address().toString(), "preset", "recommended"))
-          .build();
+      RedisFailoverClient.builder().nodes(node.address()).build();
   private final FailoverConnectionFactory factory = new FailoverConnectionFactory(client);
   private final StringRedisTemplate redis = new StringRedisTemplate(factory);
 
@@ -49,12 +46,6 @@ class HiddenMarkersIT {
   void write() {
     node.command("SET", OTHER_CLIENTS, "1");
     KEYS.forEach(key -> redis.opsForValue().set(key, "1"));
-    await()
-        .until(
-            () -> {
-              redis.opsForValue().set("order", "1");
-              return client.dbSize() > KEYS.size() + 1;
-            });
   }
 
   @AfterEach

@@ -63,7 +63,7 @@ class LettuceComparisonIT {
   }
 
   @ParameterizedTest(name = "Boot {0}")
-  @ValueSource(strings = {"3.5.16", "4.2.0"})
+  @ValueSource(strings = {"3.5.16", "4.2.1"})
   void theSameApplicationWorksOnBothClients(String boot, @TempDir Path directory) throws Exception {
     assumeTrue(SampleBuild.missing().isEmpty(), SampleBuild.missing());
     String classPath = ShopJvm.build(boot, directory);
@@ -129,16 +129,13 @@ class LettuceComparisonIT {
             .map(node -> "localhost:" + node.port())
             .collect(Collectors.joining(","));
     String election =
-        "--jedis-failover.election=nodes --jedis-failover.sentinels= --jedis-failover.down-after= --jedis-failover.nodes="
-            + nodes;
+        "--jedis-failover.sentinels= --jedis-failover.down-after= --jedis-failover.nodes=" + nodes;
     start(OURS, false, election);
     start(OURS, true, election + LONG_TIMEOUTS);
     jvms.forEach(
         ShopJvm::awaitDone); // An instance leads the election, and not the operator's client.
     try (RedisFailoverClient operator =
-        RedisFailoverClient.builder()
-            .settings(Map.of("nodes", nodes, "election", "nodes"))
-            .build()) {
+        RedisFailoverClient.builder().settings(Map.of("nodes", nodes)).build()) {
       survives(
           group, RedisNode::kill, operator::switchover, () -> Readiness.await(group, operator));
     }
@@ -184,11 +181,11 @@ class LettuceComparisonIT {
 
     ShopUser.stallsTheListeners(shops.get(0)); // This shop has its client's default timeouts.
 
-    List<RedisNode> replicas = group.replicas();
-    replicas.forEach(
-        node -> node.command("CLIENT", "PAUSE", "" + Waits.NEVER_EXPIRES.toMillis(), "WRITE"));
-    newUsers().forEach(ShopUser::reachesTheListeners);
-    replicas.forEach(node -> node.command("CLIENT", "UNPAUSE"));
+    for (RedisNode lagging : group.replicas()) { // The other replica acknowledges the writes.
+      lagging.command("CLIENT", "PAUSE", "" + Waits.NEVER_EXPIRES.toMillis(), "WRITE");
+      newUsers().forEach(ShopUser::reachesTheListeners);
+      lagging.command("CLIENT", "UNPAUSE");
+    }
     worksAfter("the lag", group);
 
     awaitReady.run();

@@ -34,7 +34,6 @@ class LettuceExceptionsIT {
   private final RedisFailoverClient client =
       RedisFailoverClient.builder()
           .nodes(node.address())
-          .staticNodes()
           .callTimeout(Duration.ofMinutes(5))
           .build();
 
@@ -67,6 +66,7 @@ class LettuceExceptionsIT {
   void aWriteWithoutAReplyTimesOutWithAnUnknownOutcome() {
     StringRedisTemplate template = new StringRedisTemplate(factory(client));
     template.opsForValue().increment("count");
+    client.settings().callTimeout(Duration.ofSeconds(2));
     node.command("CLIENT", "PAUSE", "60000", "WRITE");
 
     assertThatThrownBy(() -> template.opsForValue().increment("count"))
@@ -84,14 +84,15 @@ class LettuceExceptionsIT {
   @Test
   void aClosedConnectionIsNoTimeout() {
     StringRedisTemplate template = new StringRedisTemplate(factory(client));
-    CompletableFuture<String> pop =
-        CompletableFuture.supplyAsync(
-            () -> template.opsForList().leftPop("jobs", Duration.ofMinutes(5)));
+    template.opsForValue().increment("count"); // It creates the marker key.
+    node.command("CLIENT", "PAUSE", "60000", "WRITE");
+    CompletableFuture<Long> write =
+        CompletableFuture.supplyAsync(() -> template.opsForValue().increment("count"));
     await().until(() -> "1".equals(node.info("clients").get("blocked_clients")));
 
     node.command("CLIENT", "KILL", "TYPE", "NORMAL");
 
-    assertThatThrownBy(pop::join).hasCauseInstanceOf(RedisConnectionFailureException.class);
+    assertThatThrownBy(write::join).hasCauseInstanceOf(RedisConnectionFailureException.class);
   }
 
   @Test

@@ -46,11 +46,15 @@ class LettuceHabitsIT {
     client =
         RedisFailoverClient.builder()
             .nodes(node.address())
-            .settings(Map.of("preset", "recommended", "protocol", protocol))
+            .settings(Map.of("protocol", protocol))
             .build();
     FailoverConnectionFactory factory = new FailoverConnectionFactory(client);
     factory.setCompatibility(compatibility);
     return factory;
+  }
+
+  private FailoverConnectionFactory factory(Compatibility compatibility) {
+    return factory(compatibility, "auto");
   }
 
   private static byte[] bytes(String text) {
@@ -58,7 +62,7 @@ class LettuceHabitsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"JEDIS, resp2", "LETTUCE, resp2", "JEDIS, resp3"})
+  @CsvSource({"JEDIS, auto", "LETTUCE, auto", "JEDIS, resp3"})
   @SuppressWarnings("unchecked") // A batch returns the hash among its results.
   void aHashKeepsTheServersOrder(Compatibility compatibility, String protocol) {
     List<String> fields = IntStream.range(0, 20).mapToObj(i -> "item" + i * 7 % 20).toList();
@@ -92,7 +96,7 @@ class LettuceHabitsIT {
 
   @Test
   void aNullValueIsAnEmptyStringWhereLettuceAcceptsIt() {
-    try (RedisConnection connection = factory(Compatibility.LETTUCE, "resp2").getConnection()) {
+    try (RedisConnection connection = factory(Compatibility.LETTUCE).getConnection()) {
       connection.hashCommands().hMSet(KEY, Collections.singletonMap(bytes("avatar"), null));
       connection.stringCommands().mSet(Collections.singletonMap(bytes("text"), null));
       connection.execute("SET", bytes("raw"), null);
@@ -114,7 +118,7 @@ class LettuceHabitsIT {
 
   @Test
   void aNullValueStillThrowsWithoutTheProperty() {
-    try (RedisConnection connection = factory(Compatibility.JEDIS, "resp2").getConnection()) {
+    try (RedisConnection connection = factory(Compatibility.JEDIS).getConnection()) {
       assertThatThrownBy(() -> connection.listCommands().rPush(KEY, bytes("a"), null))
           .isInstanceOf(RuntimeException.class);
     }
@@ -124,7 +128,7 @@ class LettuceHabitsIT {
   @ParameterizedTest
   @EnumSource
   void theNativeConnectionCausesOneWarningWithTheProperty(Compatibility compatibility) {
-    StringRedisTemplate redis = new StringRedisTemplate(factory(compatibility, "resp2"));
+    StringRedisTemplate redis = new StringRedisTemplate(factory(compatibility));
     try (LogLines log = LogLines.from(Level.WARN)) {
       redis.opsForValue().set("key", "value");
       assertThat(log.with("getNativeConnection")).isEmpty();
@@ -141,7 +145,7 @@ class LettuceHabitsIT {
 
   @Test
   void onlyADirectSubscriptionCausesAWarning() throws Exception {
-    FailoverConnectionFactory factory = factory(Compatibility.LETTUCE, "resp2");
+    FailoverConnectionFactory factory = factory(Compatibility.LETTUCE);
     RedisMessageListenerContainer container = new RedisMessageListenerContainer();
     container.setConnectionFactory(factory);
     container.addMessageListener((message, pattern) -> {}, new ChannelTopic("contained"));

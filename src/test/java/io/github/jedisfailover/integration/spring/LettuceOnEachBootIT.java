@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("spring")
 class LettuceOnEachBootIT {
   @ParameterizedTest
-  @ValueSource(strings = {BootBuild.BOOT_3, "4.0.9", "4.1.2", BootBuild.BOOT_4})
+  @ValueSource(strings = {BootBuild.BOOT_3, "4.0.9", "4.1.4", BootBuild.BOOT_4})
   void theApplicationKeepsWorking(String version, @TempDir Path directory) throws Exception {
     BootTests.run(
         directory,

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -26,7 +25,6 @@ import org.springframework.util.StringUtils;
 /** The properties that remain from Lettuce, with {@code compatibility: lettuce}. */
 class LettucePropertiesIT {
   private static final String JEDIS_POOL = "spring.data.redis.jedis.pool.";
-  private static final String PRESET = "jedis-failover.preset=recommended";
 
   private static ApplicationContextRunner application(NodeAddress... nodes) {
     Class<?> boot =
@@ -55,7 +53,7 @@ class LettucePropertiesIT {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       application(group.addresses())
-          .withPropertyValues(PRESET, password)
+          .withPropertyValues(password)
           .run(
               context -> {
                 RedisFailoverClient client = context.getBean(RedisFailoverClient.class);
@@ -73,7 +71,7 @@ class LettucePropertiesIT {
     try (RedisServers servers = RedisServers.open(Access.password("right"))) {
       ApplicationContextRunner application =
           application(servers.start().address())
-              .withPropertyValues(PRESET, "jedis-failover.start-timeout=2s");
+              .withPropertyValues("jedis-failover.start-timeout=2s");
 
       application
           .withPropertyValues("spring.data.redis.password=wrong")
@@ -86,21 +84,17 @@ class LettucePropertiesIT {
 
   @ParameterizedTest(name = "{0} {1}")
   @CsvSource({
-    "recommended, jedis.pool.max-active=8 jedis.pool.max-wait=1ms, 32 32 until callTimeout, ''",
-    "standard, jedis.pool.max-active=8 jedis.pool.max-wait=1ms, 8 8 PT0.001S, now apply",
-    "recommended, lettuce.pool.max-active=8, 32 32 until callTimeout, have no effect",
-    "recommended, lettuce.pool.max-active=200, 200 200 until callTimeout, ''",
-    "recommended, lettuce.pool.max-active=1000, 256 256 until callTimeout, ''",
-    "recommended, lettuce.pool.max-active=-1, 256 256 until callTimeout, ''",
-    "recommended, lettuce.pool.max-active=200 jedis.pool.max-idle=4, 200 200 until callTimeout, ''",
-    "standard, lettuce.pool.max-active=200, 32 32 until callTimeout, has no effect unless"
+    "jedis.pool.max-active=8 jedis.pool.max-wait=1ms, 32 32 until callTimeout, ''",
+    "lettuce.pool.max-active=8, 32 32 until callTimeout, have no effect",
+    "lettuce.pool.max-active=200, 200 200 until callTimeout, ''",
+    "lettuce.pool.max-active=1000, 256 256 until callTimeout, ''",
+    "lettuce.pool.max-active=-1, 256 256 until callTimeout, ''",
+    "lettuce.pool.max-active=200 jedis.pool.max-idle=4, 200 200 until callTimeout, ''"
   })
-  void thePresetTakesThePoolSizeFromLettuceOnly(
-      String preset, String properties, String pool, String warning) {
+  void thePoolSizeComesFromLettuceOnly(String properties, String pool, String warning) {
     try (RedisServers servers = RedisServers.open();
         LogLines log = LogLines.from(Level.WARN)) {
       application(servers.start().address())
-          .withPropertyValues("jedis-failover.preset=" + preset)
           .withPropertyValues(
               Stream.of(properties.split(" "))
                   .map(property -> "spring.data.redis." + property)
@@ -114,13 +108,10 @@ class LettucePropertiesIT {
   }
 
   @Test
-  void theLibrarysPoolSettingsWinAlsoOverACustomizersPreset() {
+  void theLibrarysPoolSettingsWin() {
     try (RedisServers servers = RedisServers.open()) {
       ApplicationContextRunner application =
           application(servers.start().address())
-              .withBean(
-                  JedisFailoverBuilderCustomizer.class,
-                  () -> builder -> builder.preset(Preset.RECOMMENDED))
               .withPropertyValues(JEDIS_POOL + "max-wait=1ms", BootPool.LETTUCE_SIZE + "=200");
 
       application.run(context -> assertThat(pool(context)).isEqualTo("200 200 until callTimeout"));
@@ -138,7 +129,7 @@ class LettucePropertiesIT {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode node = servers.start();
       application(node.address())
-          .withPropertyValues(PRESET, BootPool.LETTUCE_SIZE + "=33")
+          .withPropertyValues(BootPool.LETTUCE_SIZE + "=33")
           .run(
               context -> {
                 RedisFailoverClient client = context.getBean(RedisFailoverClient.class);

@@ -145,9 +145,9 @@ class MisplacedSettingsIT {
   @Test
   void aYamlBlockCausesOneWarningThatNamesAListOnce() throws IOException {
     warns(
-        withYaml("spring:\n  jedis-failover:\n    nodes: [secret, b]\n    preset: standard"),
+        withYaml("spring:\n  jedis-failover:\n    nodes: [secret, b]\n    quorum: 2"),
         "spring.jedis-failover.nodes[0] (use jedis-failover.nodes),"
-            + " spring.jedis-failover.preset (use jedis-failover.preset)");
+            + " spring.jedis-failover.quorum (use jedis-failover.quorum)");
   }
 
   @Test
@@ -162,7 +162,6 @@ class MisplacedSettingsIT {
         """
         jedis-failover:
           nodes: %s
-          static-nodes: true
         ---
         spring:
           config.activate.on-profile: production
@@ -214,14 +213,13 @@ class MisplacedSettingsIT {
         application(MISPLACED)
             .withBean(
                 RedisFailoverClient.class,
-                () -> RedisFailoverClient.builder().nodes(redis).staticNodes().build());
+                () -> RedisFailoverClient.builder().nodes(redis).build());
     isSilent(client);
     isSilent(client.withPropertyValues("jedis-failover.nodes=" + redis));
     isSilent(
         application(MISPLACED)
             .withBean(
-                JedisFailoverPool.class,
-                () -> JedisFailoverPool.builder().nodes(redis).staticNodes().build()));
+                JedisFailoverPool.class, () -> JedisFailoverPool.builder().nodes(redis).build()));
     isSilent(
         application(MISPLACED)
             .withBean(JedisFailoverConnectionDetails.class, () -> () -> List.of(redis)));
@@ -229,8 +227,7 @@ class MisplacedSettingsIT {
 
   @Test
   void aBeanOfAGeneralTypeCountsOnlyIfItUsesThisLibrary() {
-    Supplier<UnifiedJedis> ours =
-        () -> RedisFailoverClient.builder().nodes(redis).staticNodes().build();
+    Supplier<UnifiedJedis> ours = () -> RedisFailoverClient.builder().nodes(redis).build();
     isSilent(application(MISPLACED).withBean(UnifiedJedis.class, ours));
     try (UnifiedJedis client = ours.get()) {
       isSilent(
@@ -286,7 +283,7 @@ class MisplacedSettingsIT {
             """
             defaults:
               jedis-failover: &defaults
-                static-nodes: true
+                client-name: shop
             jedis-failover:
               <<: *defaults
               nodes: %s

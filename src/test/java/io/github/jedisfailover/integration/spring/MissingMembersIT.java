@@ -112,9 +112,7 @@ class MissingMembersIT {
                     JedisFailoverAutoConfiguration.class,
                     SpringDataBeansAutoConfiguration.class,
                     DataRedisAutoConfiguration.class))
-            .withPropertyValues(
-                "jedis-failover.nodes=" + servers.start().address(),
-                "jedis-failover.preset=recommended")
+            .withPropertyValues("jedis-failover.nodes=" + servers.start().address())
             .run(
                 context -> {
                   assertWarnings(log);

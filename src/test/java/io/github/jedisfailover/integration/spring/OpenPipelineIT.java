@@ -35,7 +35,7 @@ class OpenPipelineIT {
   private final RedisFailoverClient client =
       RedisFailoverClient.builder()
           .nodes(node.address())
-          .settings(Map.of("preset", "recommended", "pool.maxTotal", 1))
+          .settings(Map.of("pool.maxTotal", 1))
           .build();
   private final LogLines log = LogLines.from(Level.WARN);
 

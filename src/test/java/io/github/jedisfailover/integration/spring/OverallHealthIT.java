@@ -44,22 +44,16 @@ class OverallHealthIT {
       delimiter = '|',
       textBlock =
           """
-          recommended | any.other=1                                                                     | UP
-          standard    | any.other=1                                                                     | DEGRADED
-          standard    | eureka.client.healthcheck.enabled=true                                          | UP
-          standard    | eureka.client.healthcheck.enabled=false                                         | DEGRADED
-          recommended | management.endpoint.health.status.order=down,out-of-service,degraded,up,unknown | DEGRADED
+          any.other=1                                                                     | UP
+          management.endpoint.health.status.order=down,out-of-service,degraded,up,unknown | DEGRADED
           """)
-  void thePresetAndEurekaRankDegradedBelowUp(String preset, String property, String expected) {
+  void degradedRanksBelowUpUnlessTheApplicationSetsAnOrder(String property, String expected) {
     try (RedisServers servers = RedisServers.open();
         var context =
             new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .initializers(AGGREGATOR)
-                .properties(
-                    property,
-                    "jedis-failover.nodes=" + servers.start().address(),
-                    "jedis-failover.preset=" + preset)
+                .properties(property, "jedis-failover.nodes=" + servers.start().address())
                 .run("--spring.main.banner-mode=off")) {
       StatusAggregator aggregator = context.getBean(StatusAggregator.class);
       assertThat(aggregator.getAggregateStatus(Status.UP, DEGRADED)).hasToString(expected);

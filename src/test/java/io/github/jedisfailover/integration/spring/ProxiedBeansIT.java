@@ -17,6 +17,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -217,6 +218,28 @@ class ProxiedBeansIT {
                         return listening.messages.get() > 0;
                       });
               await().ignoreExceptions().until(() -> "value".equals(reactiveGet(context)));
+            });
+  }
+
+  @Test
+  void theNextClientConfirmsAReactiveWrite() {
+    application(ScopedClient.class)
+        .withPropertyValues("jedis-failover.reactive=true")
+        .run(
+            context -> {
+              var values = context.getBean(ReactiveStringRedisTemplate.class).opsForValue();
+              values.set("key", "value").block();
+              List<RedisNode> replicas = group.replicas();
+              replicas.forEach(node -> node.command("CLIENT", "PAUSE", "60000", "WRITE"));
+              CompletableFuture<Long> write = values.increment("confirmed").toFuture();
+              assertThat(values.get("confirmed").block()).isEqualTo("1");
+
+              scope.replace();
+
+              assertThat(reactiveGet(context)).isEqualTo("value");
+              await().during(Duration.ofMillis(500)).until(() -> !write.isDone());
+              replicas.forEach(node -> node.command("CLIENT", "UNPAUSE"));
+              assertThat(Waits.resultOf(write)).isOne();
             });
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.data.redis.connection.RedisListCommands.Direction;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Blocking pops with {@code compatibility: lettuce} and the preset {@code recommended}. */
+/** Blocking pops with {@code compatibility: lettuce}. */
 class QueueWorkersIT {
   private static final Duration LONG = Duration.ofMinutes(10);
 
@@ -69,7 +69,7 @@ class QueueWorkersIT {
 
   @Test
   void workersContinueAfterAClosedConnectionAndACrash() {
-    StringRedisTemplate redis = template(Compatibility.LETTUCE, "preset=recommended");
+    StringRedisTemplate redis = template(Compatibility.LETTUCE, "");
     try (LogLines log = LogLines.from(Level.WARN)) {
       List<CompletableFuture<Object>> workers =
           List.of(
@@ -99,12 +99,7 @@ class QueueWorkersIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "JEDIS, preset=recommended",
-    "LETTUCE, preset=standard&retryWrites=true",
-    "LETTUCE, preset=recommended&retry.repeats=read",
-    "LETTUCE, preset=recommended&retry.repeats=lastWriteWins"
-  })
+  @CsvSource({"JEDIS, ''", "LETTUCE, retry.repeats=read", "LETTUCE, retry.repeats=lastWriteWins"})
   void otherSettingsStillThrow(Compatibility compatibility, String settings) {
     StringRedisTemplate redis = template(compatibility, settings);
     CompletableFuture<Object> worker = worker(() -> redis.opsForList().rightPop("jobs", LONG));
@@ -117,8 +112,7 @@ class QueueWorkersIT {
 
   @Test
   void aTimeoutAtTheSameMasterThrows() {
-    StringRedisTemplate redis =
-        template(Compatibility.LETTUCE, "preset=recommended&blockingSocketTimeout=200ms");
+    StringRedisTemplate redis = template(Compatibility.LETTUCE, "blockingSocketTimeout=200ms");
 
     assertUnknown(worker(() -> redis.opsForList().rightPop("jobs", LONG)));
   }

@@ -24,9 +24,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
-/**
- * Covers raw replies from a manually created factory, whose client defaults to RESP3 like Jedis.
- */
+/** Covers raw replies from a manually created factory, whose client may use RESP3. */
 class RawRepliesIT {
   /** None of these commands changes data that another one reads. */
   private static final List<String> COMMANDS =
@@ -93,7 +91,6 @@ class RawRepliesIT {
   private static RedisFailover speaking(RedisProtocol protocol) {
     return RedisFailover.builder()
         .nodes(node.address())
-        .staticNodes()
         .clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build())
         .build();
   }

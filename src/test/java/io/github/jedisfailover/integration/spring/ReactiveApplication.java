@@ -37,7 +37,7 @@ final class ReactiveApplication {
   }
 
   static ApplicationContextRunner at(RedisNode server) {
-    return with("election=nodes", "nodes=" + server.address());
+    return with("nodes=" + server.address());
   }
 
   static String list(List<?> addresses) {

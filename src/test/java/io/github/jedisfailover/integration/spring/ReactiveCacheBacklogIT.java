@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +70,15 @@ class ReactiveCacheBacklogIT {
     server.command("CLIENT", "UNPAUSE");
   }
 
+  private List<?> keys(String pattern) {
+    return (List<?>) server.command("KEYS", pattern);
+  }
+
+  /** Counts the {@code SET} commands, except those that have created a marker key. */
+  private long puts() {
+    return server.calls("set") - Markers.at(server).size();
+  }
+
   private void awaitPausedWrite() {
     await().until(() -> !"0".equals(server.info("clients").get("blocked_clients")));
   }
@@ -88,7 +98,7 @@ class ReactiveCacheBacklogIT {
           resumeWrites();
           assertThat(puts).succeedsWithin(Waits.DEFAULT);
           assertThat(prices.blocking(0, -1)).isEqualTo(999);
-          assertThat(server.calls("set")).isBetween(1L, 2L);
+          assertThat(puts()).isBetween(1L, 2L);
         });
   }
 
@@ -109,14 +119,14 @@ class ReactiveCacheBacklogIT {
                   .count();
           resumeWrites();
           assertThat(puts).succeedsWithin(Waits.DEFAULT);
-          assertThat(server.calls("set")).isEqualTo(1_000);
+          assertThat(puts()).isEqualTo(1_000);
           assertThat(started).isBetween(1L, CacheThreads.WRITERS + 1L);
         });
   }
 
   /** Some of the puts wait in the client, and the others in the queue. */
   @ParameterizedTest
-  @ValueSource(strings = {"on", "off"})
+  @ValueSource(strings = {"all", "off"})
   void putsThatTimeOutDuringAnOutageBecomeEvictions(String shared) {
     application
         .withPropertyValues(
@@ -126,18 +136,16 @@ class ReactiveCacheBacklogIT {
               Prices prices = context.getBean(Prices.class);
               int keys = 2 * CacheThreads.WRITERS;
               IntStream.range(0, keys).forEach(key -> prices.blocking(key, 1));
+              // Only the marker keys that are created after the restart must count.
+              Markers.command(Markers.DATABASE, server, "FLUSHDB");
               server.command("SAVE");
               server.kill();
               assertThatThrownBy(all(2 * keys, call -> prices.put(call % keys, 2))::join)
                   .hasCauseInstanceOf(QueryTimeoutException.class);
               server.start();
-              await()
-                  .until(
-                      () ->
-                          server.calls("set") + server.calls("del") + server.calls("unlink")
-                              >= keys);
-              assertThat(server.calls("set")).isZero();
-              await().until(() -> ((List<?>) server.command("KEYS", "prices::*")).isEmpty());
+              await().until(() -> puts() + server.calls("del") + server.calls("unlink") >= keys);
+              await().until(() -> keys("prices::*").isEmpty());
+              assertThat(puts()).isZero();
             });
   }
 

@@ -122,6 +122,13 @@ class ReactiveCacheIT {
     return context.getBean(ReactiveRedisConnectionFactory.class).getReactiveConnection().ping();
   }
 
+  /** Lettuce emits a reply in the subscribing thread if it arrives before the subscription ends. */
+  private static Mono<String> onEventLoop(Mono<String> ping) {
+    return ping.repeat()
+        .filter(reply -> Thread.currentThread().getName().startsWith("lettuce-"))
+        .next();
+  }
+
   private void whileTheWriteWaits(
       Supplier<CompletableFuture<?>> call, Consumer<CompletableFuture<?>> check) {
     server.command("CLIENT", "PAUSE", "120000", "WRITE");
@@ -171,7 +178,7 @@ class ReactiveCacheIT {
           assertThat(context.getBean(Prices.class).mono(Mono.empty()).block()).isEqualTo("1");
           assertThat(cache.getStatistics().getHits()).isOne();
           whileTheWriteWaits(
-              () -> ping(context).doOnNext(reply -> cache.evict("apple")).toFuture(),
+              () -> onEventLoop(ping(context)).doOnNext(reply -> cache.evict("apple")).toFuture(),
               result -> ping(context).block());
           assertThat(cache.get("apple")).isNull();
         });

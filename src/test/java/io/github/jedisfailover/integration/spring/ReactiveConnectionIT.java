@@ -123,7 +123,7 @@ class ReactiveConnectionIT {
       List<RedisNode> replicas = group.replicas();
       // The replicas must not resynchronize with the empty process.
       replicas.forEach(replica -> replica.command("CONFIG", "SET", "masterauth", "wrong"));
-      ReactiveApplication.with("election=nodes", "nodes=" + ReactiveApplication.list(group.nodes()))
+      ReactiveApplication.with("nodes=" + ReactiveApplication.list(group.nodes()))
           .run(
               context -> {
                 assertThat(increment(context).block()).isOne();
@@ -154,7 +154,7 @@ class ReactiveConnectionIT {
       RedisGroup group = servers.group(2);
       RedisNode master = group.master();
       RedisNode other = servers.start();
-      ReactiveApplication.with("election=nodes", "nodes=" + ReactiveApplication.list(group.nodes()))
+      ReactiveApplication.with("nodes=" + ReactiveApplication.list(group.nodes()))
           .run(
               context -> {
                 increment(context).block();
@@ -184,7 +184,6 @@ class ReactiveConnectionIT {
       RedisNode server = servers.start();
       String announced = "127.0.0.1:" + servers.ports().any(RedisServers.LOOPBACK);
       ReactiveApplication.with(
-              "election=nodes",
               "nodes=" + announced,
               "address-map=" + announced + "=" + server.address(),
               "database=3")
@@ -269,8 +268,7 @@ class ReactiveConnectionIT {
       configured(server, tls.client())
           .run(context -> assertThat(increment(context).block()).isOne());
       server.command("CONFIG", "SET", "tls-auth-clients", "yes");
-      ReactiveApplication.with(
-              "election=nodes", "nodes=localhost:" + server.port(), "tls=true", "tls-verify=ca")
+      ReactiveApplication.with("nodes=localhost:" + server.port(), "tls=true", "tls-verify=ca")
           .withPropertyValues(
               tls.stores().entrySet().stream()
                   .map(store -> "jedis-failover." + store)
@@ -369,8 +367,7 @@ class ReactiveConnectionIT {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       ApplicationContextRunner application =
-          ReactiveApplication.with(
-              "election=nodes", "nodes=" + ReactiveApplication.list(group.nodes()));
+          ReactiveApplication.with("nodes=" + ReactiveApplication.list(group.nodes()));
       application.run(
           context ->
               application.run(

@@ -56,8 +56,9 @@ class ReactiveSessionIT {
                                 .command("PUBLISH", "__keyevent@3__:expired", "other")
                                 .equals(1L));
 
+                // Redis reports a deletion instead if the time has passed within the command.
                 template.expire(
-                    "spring:session:sessions:expires:" + session.getId(), Duration.ofMillis(1));
+                    "spring:session:sessions:expires:" + session.getId(), Duration.ofMillis(500));
 
                 await()
                     .atMost(TIMEOUT)

@@ -7,8 +7,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -33,23 +31,16 @@ class ReactiveStartupIT {
     servers.close();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-      durability=fenced     | requires durability async, was fenced
-      durability=replicated | requires durability async, was replicated
-      reactive=yes          | must be true or false, was 'yes'
-      """)
-  void invalidSettingsAreRejected(String setting, String message) {
+  @Test
+  void anInvalidValueIsRejected() {
     application
-        .withPropertyValues("jedis-failover." + setting)
+        .withPropertyValues("jedis-failover.reactive=yes")
         .run(
             context ->
                 assertThat(context)
                     .getFailure()
-                    .hasMessageContaining("jedis-failover.reactive " + message));
+                    .hasMessageContaining(
+                        "jedis-failover.reactive must be true or false, was 'yes'"));
   }
 
   @Test

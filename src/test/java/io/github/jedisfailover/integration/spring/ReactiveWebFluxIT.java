@@ -51,6 +51,10 @@ import redis.clients.jedis.Jedis;
 @Tag("spring")
 class ReactiveWebFluxIT {
   private static final String PASSWORD = "secret";
+
+  /** A master can fail after its reply, and before a replica has received the write. */
+  private static final String UNCONFIRMED = "lacks the write|did not report its offset";
+
   private static final String ROUTE = "--spring.cloud.gateway.server.webflux.routes[0].";
   private static final Map<String, BootBuild> BUILDS = new ConcurrentHashMap<>();
 
@@ -140,13 +144,11 @@ class ReactiveWebFluxIT {
 
   private BootProcess startWithLibrary(BootBuild build, String main, String... properties)
       throws IOException {
-    Stream<String> election =
+    Stream<String> library =
         Stream.of(
-            "--jedis-failover.election=nodes",
             "--jedis-failover.down-after=3s",
             "--jedis-failover.nodes=" + ReactiveApplication.list(group.nodes()));
-    return start(
-        build, main, Stream.concat(election, Stream.of(properties)).toArray(String[]::new));
+    return start(build, main, Stream.concat(library, Stream.of(properties)).toArray(String[]::new));
   }
 
   /** Returns the body, or the status if there is no body, or the text of an exception. */
@@ -176,12 +178,13 @@ class ReactiveWebFluxIT {
       checkFeatures(application, "start");
       // Lettuce fails the oldest command in flight if the server resets the connection.
       assertThat(measure(boot, "crash", RedisNode::kill))
-          .allMatch(error -> error.matches(".*(reset|Broken pipe).*"));
+          .allMatch(error -> error.matches(".*(reset|Broken pipe|" + UNCONFIRMED + ").*"));
       checkFeatures(application, "crash");
       assertThat(measure(boot, "switchover", old -> switchover()))
           .allMatch(error -> error.matches(".*(READONLY|reset|Broken pipe).*"));
       checkFeatures(application, "switchover");
-      assertThat(measure(boot, "freeze", RedisNode::freeze)).isEmpty();
+      assertThat(measure(boot, "freeze", RedisNode::freeze))
+          .allMatch(error -> error.matches(".*(" + UNCONFIRMED + ").*"));
       checkFeatures(application, "freeze");
       application.send("stop");
       assertThat(application.awaitExit(0)).doesNotContain("LEAK", "RejectedExecutionException");
@@ -193,7 +196,7 @@ class ReactiveWebFluxIT {
         RedisFailoverClient.builder()
             .nodes(group.addresses())
             .clientConfig(servers.access().client().build())
-            .settings(Map.of("election", "nodes", "downAfter", "3s", "startTimeout", "60s"))
+            .settings(Map.of("downAfter", "3s", "startTimeout", "60s"))
             .build()) {
       await().ignoreException(SwitchoverFailedException.class).untilAsserted(operator::switchover);
     }

@@ -73,7 +73,6 @@ class RedisHealthIT {
                     "data.redis.autoconfigure.health.DataRedisReactiveHealthContributorAutoConfiguration")))
         .withPropertyValues(
             "jedis-failover.nodes=" + node.address(),
-            "jedis-failover.election=nodes",
             "jedis-failover.call-timeout=" + never,
             "spring.data.redis.timeout=" + never)
         .withPropertyValues(properties);

@@ -29,7 +29,7 @@ class RedissonStarterIT {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({BootBuild.BOOT_3 + ", 3.52.0", BootBuild.BOOT_4 + ", 4.8.0"})
+  @CsvSource({BootBuild.BOOT_3 + ", 3.52.0", BootBuild.BOOT_4 + ", 4.9.0"})
   void theRecipeRemovesTheWarningAndFollowsTheMaster(String boot, String redisson)
       throws Exception {
     assumeTrue(SampleBuild.missing().isEmpty(), SampleBuild.missing());
@@ -47,7 +47,6 @@ class RedissonStarterIT {
           directory.resolve("application.properties"),
           """
           jedis-failover.nodes=%s
-          jedis-failover.election=nodes
           jedis-failover.sentinel-port.listen=127.0.0.1:%d
           jedis-failover.master-name=orders
           jedis-failover.password=secret
@@ -104,7 +103,7 @@ class RedissonStarterIT {
       try (RedisFailoverClient operator =
           RedisFailoverClient.builder()
               .nodes(group.addresses())
-              .settings(Map.of("election", "nodes", "password", "secret", "masterName", "orders"))
+              .settings(Map.of("password", "secret", "masterName", "orders"))
               .build()) {
         Readiness.await(group, operator);
         operator.switchover();
@@ -145,7 +144,6 @@ class RedissonStarterIT {
               "--spring.profiles.active=recipe",
               "--spring.data.redis.password=",
               "--jedis-failover.nodes=" + hostNames(group),
-              "--jedis-failover.election=nodes",
               "--jedis-failover.tls=true",
               "--jedis-failover.sentinel-port.listen=127.0.0.1:" + port,
               "--jedis-failover.listener.tls.port=" + port,

@@ -46,14 +46,14 @@ class RefreshGraceIT {
     @Bean
     @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
     RedisFailoverClient client(String address) {
-      return RedisFailoverClient.builder().nodes(address).staticNodes().build();
+      return RedisFailoverClient.builder().nodes(address).build();
     }
 
     @Bean
     @Lazy
     @Scope(value = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
     JedisFailoverPool pool(String address) {
-      return JedisFailoverPool.builder().nodes(address).staticNodes().clientName("pool").build();
+      return JedisFailoverPool.builder().nodes(address).clientName("pool").build();
     }
   }
 

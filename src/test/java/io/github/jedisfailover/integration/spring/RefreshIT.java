@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Markers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -51,7 +52,7 @@ class RefreshIT {
   private static void refresh(BootBuild build, RedisGroup group, int port, String choice)
       throws Exception {
     String uri =
-        "redis+failover://%s?preset=recommended&sentinelPort.listen=127.0.0.1:%d"
+        "redis+failover://%s?sentinelPort.listen=127.0.0.1:%d"
             .formatted(
                 Stream.of(group.addresses()).map(String::valueOf).collect(Collectors.joining(",")),
                 port);
@@ -69,7 +70,7 @@ class RefreshIT {
       assertThat(log.lines().filter(line -> line.startsWith("STATE ")))
           .hasSize(12)
           .allMatch(line -> line.matches("STATE (UP|DEGRADED) with 4 gauges"));
-      assertThat(group.master().info("keyspace"))
+      assertThat(Markers.otherDatabases(group.master()))
           .as("each database has the template's key, a cache entry and a session")
           .hasSize(12)
           .doesNotContainKey("db0")

@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.docs.PageCommands;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class SampleBuild {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final Path SOURCE = Path.of("samples", "spring-boot");
+  private static final Path SOURCE = PageCommands.ROOT.resolve("samples/spring-boot");
   private static final String VERSION = System.getProperty("build.version", "");
   private static final List<String> OURS = List.of("io", "github", "jedisfailover");
 

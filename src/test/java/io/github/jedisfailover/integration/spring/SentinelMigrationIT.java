@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class SentinelMigrationIT {
         context -> {
           assertThat(context).hasSingleBean(FailoverConnectionFactory.class);
           context.getBean(StringRedisTemplate.class).opsForValue().set("k", "v");
-          assertThat(node.info("keyspace")).containsOnlyKeys("db2");
+          assertThat(Markers.otherDatabases(node)).containsOnlyKeys("db2");
         });
   }
 
@@ -125,8 +126,7 @@ class SentinelMigrationIT {
     try (LogLines log = LogLines.from(Level.WARN)) {
       writesTo(
           other,
-          application.withPropertyValues(
-              "jedis-failover.uri=redis+failover://" + other.address() + "?staticNodes=true"));
+          application.withPropertyValues("jedis-failover.uri=redis+failover://" + other.address()));
       assertThat(log.with(ignored("nodes", "sentinels"))).hasSize(1);
     }
     writesTo(
@@ -150,8 +150,9 @@ class SentinelMigrationIT {
     ApplicationContextRunner started = application("jedis-failover.start-timeout=300ms");
     fails(started, "No Redis address is configured", ignored("nodes", "sentinels"));
     fails(
-        started.withPropertyValues("jedis-failover.nodes=" + master.address()),
-        "No failover mode is configured",
+        started.withPropertyValues(
+            "jedis-failover.nodes=" + master.address() + "," + servers.start().address()),
+        "nodes must have at least three addresses",
         ignored("nodes", "sentinels"));
     ApplicationContextRunner own =
         started.withPropertyValues("jedis-failover.sentinels=" + sentinel.address());

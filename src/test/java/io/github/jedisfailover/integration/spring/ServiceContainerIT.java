@@ -66,7 +66,6 @@ class ServiceContainerIT {
               "--image=" + Engine.image(),
               "--jedis-failover.nodes="
                   + StringUtils.collectionToCommaDelimitedString(group.nodes()),
-              "--jedis-failover.election=nodes",
               "--jedis-failover.password=secret")) {
         String log = application.awaitExit(0);
 

@@ -13,7 +13,6 @@ import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -55,8 +54,7 @@ class ServicePrecedenceIT {
   private final RedisNode container = servers.start();
   private final LogLines warnings = LogLines.from(Level.WARN);
   private final ApplicationContextRunner application =
-      BOOT.withPropertyValues(
-          "jedis-failover.nodes=" + configured, "jedis-failover.static-nodes=true");
+      BOOT.withPropertyValues("jedis-failover.nodes=" + configured);
 
   record Details(RedisNode node, String getPassword, SslBundle getSslBundle)
       implements DataRedisConnectionDetails {
@@ -84,16 +82,16 @@ class ServicePrecedenceIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "uri=rediss+failover://app:secret@%1$s?election=nodes&unreachableAfter=3s",
-        "uri=rediss+failover://app:secret@%1$s?preset=recommended",
+        "uri=rediss+failover://app:secret@%1$s?unreachableAfter=3s",
+        "uri=rediss+failover://app:secret@%1$s",
         "nodes=%1$s election=nodes monitor-user=m monitor-password=p copies=1 durability=replicated",
-        "nodes=%1$s election=nodes may-lead=false durability=fenced read-from=replica zone=a zones=%1$s=a",
-        "nodes=%1$s election=nodes sentinel-port.listen=%1$s sentinel-port.peers=%1$s listener.require-pass=p",
+        "nodes=%1$s may-lead=false durability=fenced read-from=replica zone=a zones=%1$s=a",
+        "nodes=%1$s sentinel-port.listen=%1$s sentinel-port.peers=%1$s listener.require-pass=p",
         "nodes=%1$s static-nodes=true tls=true tls-verify=ca trust-store=/missing key-store=/missing key-file=/missing",
         "nodes=%1$s monitors=%1$s listen=auto quorum=1 down-after=5s state-directory=/missing voter-tls.trust-store=/missing",
         "sentinels=%1$s sentinel-user=s sentinel-password=p sentinel-tls=true master-name=orders",
         "enabled=true spring.data.redis.sentinel.nodes=%1$s spring.data.redis.sentinel.master=orders",
-        "nodes=%1$s election=nodes spring.data.redis.url=rediss://app:secret@%1$s"
+        "nodes=%1$s spring.data.redis.url=rediss://app:secret@%1$s"
       })
   void noPropertyLeadsToTheConfiguredGroup(String properties) {
     try (Jedis observer = new Jedis(RedisServers.LOOPBACK, configured.port())) {
@@ -163,10 +161,7 @@ class ServicePrecedenceIT {
   }
 
   private RedisFailover ownClient() {
-    return RedisFailover.builder()
-        .nodes(configured.address())
-        .settings(Map.of("staticNodes", true))
-        .build();
+    return RedisFailover.builder().nodes(configured.address()).build();
   }
 
   @Test

@@ -46,7 +46,7 @@ final class ShopJvm implements AutoCloseable {
         "-P" + profile,
         "-Dboot.version=" + boot,
         "-Dmdep.outputFile=" + jars,
-        "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
+        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath");
     String libraries = Files.readString(jars);
     List<String> javac =
         new ArrayList<>(

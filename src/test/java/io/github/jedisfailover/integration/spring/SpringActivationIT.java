@@ -75,12 +75,11 @@ class SpringActivationIT {
   }
 
   private static ApplicationContextRunner configured(ApplicationContextRunner runner) {
-    return runner.withPropertyValues(
-        "jedis-failover.nodes=" + redis, "jedis-failover.static-nodes=true");
+    return runner.withPropertyValues("jedis-failover.nodes=" + redis);
   }
 
   private static String uri() {
-    return "redis+failover://" + redis + "?staticNodes=true&readFrom=any&callTimeout=3s";
+    return "redis+failover://" + redis + "?readFrom=any&callTimeout=3s";
   }
 
   private static void connects(ApplicationContextRunner runner) {
@@ -129,7 +128,7 @@ class SpringActivationIT {
     connects(
         application(
             "JEDIS_FAILOVER_NODES_0=" + redis,
-            "JEDISFAILOVER_STATICNODES=true",
+            "JEDISFAILOVER_STARTTIMEOUT=60s",
             "JEDIS_FAILOVER_POOL_MAX_TOTAL=4",
             "JEDIS_FAILOVER_ENABLED=true"));
   }
@@ -161,9 +160,7 @@ class SpringActivationIT {
         withSystemProperties("jedis-failover.node=a"),
         "unknown system property jedis-failover.node, did you mean jedis-failover.nodes?");
     staysInactive(withSystemProperties("jedis-failover.redis.image=r", "jedis-failover.version=1"));
-    connects(
-        withSystemProperties(
-            "jedis-failover.nodes[0]=" + redis, "jedis-failover.staticNodes=true"));
+    connects(withSystemProperties("jedis-failover.nodes[0]=" + redis));
   }
 
   @Test
@@ -206,9 +203,7 @@ class SpringActivationIT {
   void aPlaceholderMayNameAnyVariable() {
     connects(
         application("JEDIS_FAILOVER_HOSTS=" + redis)
-            .withPropertyValues(
-                "jedis-failover.nodes=${JEDIS_FAILOVER_HOSTS}",
-                "jedis-failover.static-nodes=true"));
+            .withPropertyValues("jedis-failover.nodes=${JEDIS_FAILOVER_HOSTS}"));
   }
 
   @Test
@@ -226,9 +221,7 @@ class SpringActivationIT {
     ApplicationContextRunner runner =
         application()
             .withPropertyValues("jedis-failover.call-timeout=3s")
-            .withBean(
-                RedisFailover.class,
-                () -> RedisFailover.builder().nodes(redis).staticNodes().build());
+            .withBean(RedisFailover.class, () -> RedisFailover.builder().nodes(redis).build());
     runner.run(context -> assertThat(context).hasSingleBean(RedisFailover.class));
     fails(runner.withPropertyValues("jedis-failover.node=a"), "jedis-failover.node");
   }
@@ -237,8 +230,7 @@ class SpringActivationIT {
   void anOwnClientMayReadTheVariablesItself() {
     application("JEDIS_FAILOVER_URI=" + uri(), "JEDIS_FAILOVER_HOSTS=" + redis)
         .withBean(
-            RedisFailoverClient.class,
-            () -> RedisFailoverClient.builder().nodes(redis).staticNodes().build())
+            RedisFailoverClient.class, () -> RedisFailoverClient.builder().nodes(redis).build())
         .run(
             context ->
                 assertThat(context)

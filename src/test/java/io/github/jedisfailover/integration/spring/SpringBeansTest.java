@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.testing.Leaks;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -32,12 +35,14 @@ class SpringBeansTest {
       SPRING_DATA
           .withConfiguration(AutoConfigurations.of(JedisFailoverAutoConfiguration.class))
           .withPropertyValues(
-              "jedis-failover.client-name=beans",
-              "jedis-failover.nodes=127.0.0.1:1",
-              "jedis-failover.start-timeout=0ms");
+              "jedis-failover.client-name=beans", "jedis-failover.start-timeout=0ms");
+
+  /** It reserves a port on which nothing listens. */
+  private final Socket closed = new Socket();
 
   @AfterEach
-  void noThreadIsLeft() {
+  void noThreadIsLeft() throws IOException {
+    closed.close();
     assertThat(Leaks.haThreads()).noneMatch(t -> t.startsWith("ha-beans"));
   }
 
@@ -66,10 +71,13 @@ class SpringBeansTest {
   }
 
   @Test
-  void ofTwoClientsNoneIsChosenInSilence() {
+  void ofTwoClientsNoneIsChosenInSilence() throws IOException {
+    closed.bind(new InetSocketAddress("127.0.0.1", 0));
+    String node = "127.0.0.1:" + closed.getLocalPort();
     ApplicationContextRunner two =
-        OURS.withBean("one", RedisFailover.class, SpringBeansTest::offline)
-            .withBean("two", RedisFailover.class, SpringBeansTest::offline);
+        OURS.withPropertyValues("jedis-failover.nodes=" + node)
+            .withBean("one", RedisFailover.class, () -> offline(node))
+            .withBean("two", RedisFailover.class, () -> offline(node));
     two.run(
         context ->
             assertThat(context)
@@ -81,11 +89,10 @@ class SpringBeansTest {
         .run(context -> assertThat(context).hasNotFailed());
   }
 
-  private static RedisFailover offline() {
+  private static RedisFailover offline(String node) {
     return RedisFailover.builder()
         .clientName("beans")
-        .nodes("127.0.0.1:1")
-        .staticNodes()
+        .nodes(node)
         .startTimeout(Duration.ZERO)
         .build();
   }

@@ -22,7 +22,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
 
-/** Stream listeners beside the other calls of a Spring Boot application with the preset. */
+/** Stream listeners beside the other calls of a Spring Boot application. */
 class SpringConsumersIT {
   @RegisterExtension static final SharedGroup GROUP = new SharedGroup(0);
 
@@ -38,7 +38,6 @@ class SpringConsumersIT {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(JedisFailoverAutoConfiguration.class))
         .withPropertyValues(
-            "jedis-failover.preset=recommended",
             "jedis-failover.start-timeout=60s",
             "jedis-failover.nodes=" + master.address(),
             property)

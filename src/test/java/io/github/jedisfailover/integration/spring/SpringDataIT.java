@@ -308,8 +308,7 @@ class SpringDataIT {
     try (RedisServers lone = RedisServers.open()) {
       RedisNode node = lone.start();
       bare()
-          .withPropertyValues(
-              "jedis-failover.nodes=" + node.address(), "jedis-failover.static-nodes=true")
+          .withPropertyValues("jedis-failover.nodes=" + node.address())
           .withBean(News.class)
           .run(
               context -> {
@@ -396,7 +395,6 @@ class SpringDataIT {
           bare()
               .withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class))
               .withPropertyValues(
-                  "jedis-failover.static-nodes=true",
                   "jedis-failover.start-timeout=3s",
                   "spring.data.redis.ssl.bundle=redis",
                   "spring.ssl.bundle.jks.redis.truststore.location="

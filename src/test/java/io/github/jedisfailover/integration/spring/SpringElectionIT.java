@@ -14,9 +14,22 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
 
-/** Runs Spring Boot with node election and default settings. */
+/** Runs Spring Boot with node election, which {@code jedis-failover.nodes} alone selects. */
 @Tag("quick")
 class SpringElectionIT {
+  @Test
+  void anApplicationStartsWithOneServer() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisNode server = servers.start();
+      new ApplicationContextRunner()
+          .withUserConfiguration(SpringBootTestIT.Application.class)
+          .withPropertyValues("jedis-failover.nodes=localhost:" + server.port())
+          .run(context -> context.getBean(StringRedisTemplate.class).opsForValue().set("k", "v"));
+
+      assertThat(server.command("GET", "k")).isEqualTo("v");
+    }
+  }
+
   @Test
   void anApplicationWithHostNamesSurvivesAKilledMaster() {
     try (RedisServers servers = RedisServers.open()) {
@@ -24,7 +37,7 @@ class SpringElectionIT {
       String nodes = group.nodes().stream().map(n -> "localhost:" + n.port()).collect(joining(","));
       new ApplicationContextRunner()
           .withUserConfiguration(SpringBootTestIT.Application.class)
-          .withPropertyValues("jedis-failover.nodes=" + nodes, "jedis-failover.election=nodes")
+          .withPropertyValues("jedis-failover.nodes=" + nodes)
           .run(
               context -> {
                 StringRedisTemplate redis = context.getBean(StringRedisTemplate.class);
@@ -34,10 +47,9 @@ class SpringElectionIT {
                 RedisNode old = group.master();
 
                 old.kill();
-                RedisNode master = group.awaitMasterOtherThan(old);
 
                 assertThat(redis.opsForValue().getAndSet("k", "after")).isEqualTo("before");
-                assertThat(master.command("GET", "k")).isEqualTo("after");
+                assertThat(group.awaitMasterOtherThan(old).command("GET", "k")).isEqualTo("after");
               });
     }
   }
@@ -52,7 +64,6 @@ class SpringElectionIT {
           .withPropertyValues(
               "jedis-failover.nodes="
                   + group.nodes().stream().map(RedisNode::toString).collect(joining(",")),
-              "jedis-failover.election=nodes",
               "jedis-failover.sentinel-port.listen=localhost:" + port,
               "jedis-failover.sentinel-port.peers[0]=monitor-b",
               "jedis-failover.listener.require-pass=secret")

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import io.github.jedisfailover.testing.Access;
@@ -15,6 +14,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Markers;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -51,7 +51,6 @@ class SpringRecipesIT {
   private static final String LIKE_LETTUCE =
       """
       jedis-failover:
-        preset: recommended
         compatibility: lettuce
       """;
 
@@ -77,7 +76,6 @@ class SpringRecipesIT {
       return RedisFailoverClient.builder()
           .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
           .masterName(main.health().masterName())
-          .preset(Preset.RECOMMENDED)
           .mayLead(false)
           .clientName("reports")
           .clientConfig(
@@ -123,7 +121,6 @@ class SpringRecipesIT {
         .registerShutdownHook(false)
         .properties(
             "spring.main.banner-mode=off",
-            "jedis-failover.election=nodes",
             "jedis-failover.start-timeout=60s",
             "jedis-failover.nodes=" + StringUtils.arrayToCommaDelimitedString(group.addresses()));
   }
@@ -188,7 +185,6 @@ class SpringRecipesIT {
             .withUserConfiguration(Recipes.class, Application.class)
             .withPropertyValues(properties)
             .withPropertyValues(
-                "jedis-failover.election=nodes",
                 "jedis-failover.start-timeout=60s",
                 "jedis-failover.nodes="
                     + StringUtils.arrayToCommaDelimitedString(secured.addresses()));
@@ -196,8 +192,8 @@ class SpringRecipesIT {
     for (var each : List.of(runner, withService(runner, container.address()))) {
       each.run(context -> context.getBean(Service.class).reports().opsForValue().set("key", "1"));
     }
-    assertThat(secured.master().info("keyspace")).containsOnlyKeys("db1");
-    assertThat(container.info("keyspace")).containsOnlyKeys("db1");
+    assertThat(Markers.otherDatabases(secured.master())).containsOnlyKeys("db1");
+    assertThat(Markers.otherDatabases(container)).containsOnlyKeys("db1");
   }
 
   /** The type of the connection details differs between Boot 3 and Boot 4. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
@@ -65,6 +66,18 @@ class SpringSettingsTest {
       }
     }
     assertThat(compared).isGreaterThan(40);
+  }
+
+  @Test
+  void editorsAcceptOffBesideADuration() throws IOException {
+    JsonObject root = JsonParser.parseString(Files.readString(METADATA)).getAsJsonObject();
+    for (String name : List.of("hung-after", "unreachable-after")) {
+      assertThat(root.getAsJsonArray("hints"))
+          .contains(
+              JsonParser.parseString(
+                  "{name: 'jedis-failover.%s', values: [{value: 'off'}], providers: [{name: 'any'}]}"
+                      .formatted(name)));
+    }
   }
 
   /** The order of {@code Map.of} differs between JVMs, so each build would have another jar. */

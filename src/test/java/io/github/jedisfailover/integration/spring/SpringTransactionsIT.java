@@ -173,18 +173,20 @@ class SpringTransactionsIT {
   }
 
   @Test
-  void anExecWithoutAReplyIsNotRetried() {
+  void anExecWithoutAReplyIsRetriedIfTheNewMasterLacksIt() throws Exception {
     connect(ClientType.CLIENT, Map.of());
-    stage.master.command("CONFIG", "SET", "lua-time-limit", "1");
     try (RedisConnection connection = queuedIncrement()) {
-      connection.execute(
-          "EVAL", SafeEncoder.encodeMany("while not redis.call('GET', 'promoted') do end", "0"));
-      Future<?> reply = stage.callers.submit(connection::exec);
-      await().until(() -> stage.master.output().contains("script detected"));
-      stage.one.promote();
-      stage.one.command("SET", "promoted", "1");
-      stage.master.kill();
-      stage.switchToOne();
+      assertThat(Waits.resultOf(crashDuringExec(connection))).first().isEqualTo(1L);
+      assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void anExecWithoutAReplyIsNotRetriedIfItPublishes() {
+    connect(ClientType.CLIENT, Map.of());
+    try (RedisConnection connection = queuedIncrement()) {
+      connection.publish(KEY, KEY);
+      Future<?> reply = crashDuringExec(connection);
       assertThatThrownBy(() -> Waits.resultOf(reply))
           .cause()
           .isInstanceOf(RedisConnectionFailureException.class)
@@ -193,17 +195,37 @@ class SpringTransactionsIT {
     }
   }
 
+  /** Ends the transaction with a script that returns only on the new master. */
+  private Future<List<Object>> crashDuringExec(RedisConnection connection) {
+    client.transact(transaction -> transaction.set("creates", "the marker key"));
+    stage.syncReplicas();
+    stage.one.promote();
+    stage.one.command("SET", "promoted", "1");
+    stage.master.command("CONFIG", "SET", "lua-time-limit", "1");
+    connection.execute(
+        "EVAL", SafeEncoder.encodeMany("while not redis.call('GET', 'promoted') do end", "0"));
+    Future<List<Object>> replies = stage.callers.submit(connection::exec);
+    await().until(() -> stage.master.output().contains("script detected"));
+    stage.master.kill();
+    stage.switchToOne();
+    return replies;
+  }
+
   @Test
   void execOutlastsTheMaximumWaitOfThePoolAtMaxclients() throws Exception {
-    connect(ClientType.CLIENT, Map.of("pool.maxTotal", 1, "pool.maxWait", "10ms"));
+    connect(
+        ClientType.CLIENT,
+        Map.of("sharedConnections", "off", "pool.maxTotal", 1, "pool.maxWait", "10ms"));
     try (RedisConnection connection =
             await().ignoreExceptions().until(this::queuedIncrement, RedisConnection::isQueueing);
         Jedis admin = new Jedis(stage.master.address().host(), stage.master.port())) {
       Future<List<Object>> replies;
-      try (AbstractTransaction own = await().ignoreExceptions().until(client::multi, any -> true)) {
+      try (AbstractTransaction own =
+          await().ignoreExceptions().until(() -> FaultStage.holdConnection(client), any -> true)) {
         admin.configSet("maxclients", "1");
         replies = stage.callers.submit(connection::exec);
         await().until(() -> replies.isDone() || client.dump().contains(CallWatch.BORROW + ": "));
+        own.multi();
         own.incr("n");
         own.exec();
       } finally {
@@ -216,14 +238,14 @@ class SpringTransactionsIT {
   @ParameterizedTest
   @EnumSource
   void aCommitNeedsNoFreeConnectionOfThePool(ClientType type) {
-    connect(type, Map.of("pool.maxTotal", 1));
+    connect(type, Map.of("sharedConnections", "off", "pool.maxTotal", 1));
     for (int commits = 1; commits <= 6; commits++) {
       boolean interrupted = commits % 2 == 1;
       List<AbstractTransaction> holders = new ArrayList<>();
       database.transaction(
           () -> {
             template.opsForValue().increment("n");
-            holders.add(client.multi());
+            holders.add(FaultStage.holdConnection(client));
             InterruptFlag.restore(interrupted);
           });
       assertThat(Thread.interrupted()).isEqualTo(interrupted);
@@ -237,9 +259,17 @@ class SpringTransactionsIT {
   void commitsOpenFewExtraConnectionsAndCloseThem() throws Exception {
     connect(
         ClientType.CLIENT,
-        Map.of("pool.maxTotal", 1, "socketTimeout", Waits.DEFAULT, "callTimeout", Waits.DEFAULT));
+        Map.of(
+            "sharedConnections",
+            "off",
+            "pool.maxTotal",
+            1,
+            "socketTimeout",
+            Waits.DEFAULT,
+            "callTimeout",
+            Waits.DEFAULT));
     List<RedisConnection> open = Stream.generate(this::queuedIncrement).limit(20).toList();
-    try (AbstractTransaction holder = client.multi()) {
+    try (AbstractTransaction holder = FaultStage.holdConnection(client)) {
       stage.master.command("CLIENT", "PAUSE", FOREVER, "WRITE");
       var commits =
           open.stream()
@@ -252,14 +282,16 @@ class SpringTransactionsIT {
                             }
                           }))
               .toList();
-      await().during(Duration.ofMillis(500)).until(() -> connectionsWith("flags=xb") == 2);
+      await()
+          .during(Duration.ofMillis(500))
+          .until(() -> "2".equals(stage.master.info("clients").get("blocked_clients")));
       stage.master.command("CLIENT", "UNPAUSE");
       for (Future<?> commit : commits) {
         Waits.resultOf(commit);
       }
       assertThat(stage.master.command("GET", "n")).isEqualTo("20");
       await().until(() -> connectionsWith("cmd=exec") == 0);
-      holder.discard();
+      holder.unwatch();
     }
   }
 
@@ -270,7 +302,8 @@ class SpringTransactionsIT {
     database.transaction(
         () -> {
           template.opsForValue().increment("n");
-          client.multi(); // It holds the pool's connection until the client closes.
+          FaultStage.holdConnection(
+              client); // It holds the pool's connection until the client closes.
           open.forEach(RedisConnection::exec);
         });
     assertThat(stage.master.command("GET", "n")).isEqualTo("3");
@@ -278,17 +311,27 @@ class SpringTransactionsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @CsvSource({"false, off", "true, off", "false, all", "true, all"})
   @Tag("virtual")
-  void interruptsDuringCommitsNeitherLoseNorDoubleThem(boolean virtual) throws Exception {
+  void interruptsDuringCommitsNeitherLoseNorDoubleThem(boolean virtual, String sharing)
+      throws Exception {
     connect(
         ClientType.CLIENT,
-        Map.of("pool.maxTotal", 1, "retry.maxAttempts", 1, "socketTimeout", Waits.DEFAULT));
+        Map.of(
+            "sharedConnections",
+            sharing,
+            "pool.maxTotal",
+            1,
+            "retry.maxAttempts",
+            1,
+            "socketTimeout",
+            Waits.DEFAULT));
     assumeTrue(!virtual || Threads.virtual().isPresent(), "no virtual threads");
     ThreadFactory threads = virtual ? Threads.virtual().orElseThrow() : Thread::new;
     for (int commits = 1; commits <= 20; commits++) {
       try (RedisConnection connection = queuedIncrement();
-          AbstractTransaction holder = commits % 5 == 0 ? client.multi() : null) {
+          AbstractTransaction holder =
+              commits % 5 == 0 ? FaultStage.holdConnection(client) : null) {
         // The script delays the reply, so that interrupts also arrive after EXEC was sent.
         connection.execute("EVAL", SafeEncoder.encodeMany("for i = 1, 3e6 do end", "0"));
         var commit = new FutureTask<>(connection::exec);
@@ -394,9 +437,10 @@ class SpringTransactionsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"sharedConnections, off", "sharedConnections, on", "cache.enabled, true"})
+  @CsvSource({"sharedConnections, off", "sharedConnections, all", "cache.enabled, true"})
   void readsSeeTheTransactionWhileTheReplicasLag(String setting, String value) {
-    connect(ClientType.CLIENT, Map.of(setting, value));
+    // Only an asynchronous write can return while no replica has it.
+    connect(ClientType.CLIENT, Map.of(setting, value, "durability", "async"));
     for (ClientType type : ClientType.values()) {
       use(type.of(client));
       database.transaction(

@@ -3,7 +3,6 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -120,7 +119,6 @@ class SslBundleSessionsIT {
     try (RedisFailoverClient client =
             RedisFailoverClient.builder()
                 .nodes(address)
-                .election(ElectionMode.NODES)
                 .clientConfig(config)
                 .startTimeout(Waits.DEFAULT)
                 .callTimeout(Waits.DEFAULT)

@@ -59,9 +59,9 @@ class StartFailureTest {
           preset=fast         | Property: jedis-failover.preset; Value: "fast"; Origin:
           call-timout=2s      | properties are unknown; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
           callTimout=2s       | did you mean jedis-failover.call-timeout?; Origin:
-          downAfter=          | No failover mode is configured
-          down-after=         | No failover mode is configured
-          enabled=            | No failover mode is configured
+          downAfter=          | nodes must have at least three addresses
+          down-after=         | nodes must have at least three addresses
+          enabled=            | nodes must have at least three addresses
           down-afer=          | did you mean jedis-failover.down-after?
           pool=8              | properties are unknown; Property: jedis-failover.pool
           down-afer=2s        | did you mean jedis-failover.down-after?; Origin:
@@ -70,13 +70,34 @@ class StartFailureTest {
           down-after=2sec     | downAfter must be a duration with its unit; Property: jedis-failover.down-after
           uri=redis://?quorum=0 | quorum must be 1..15, was 0; Correct quorum in jedis-failover.uri.
           monitors=m:0        | Property: jedis-failover.monitors
-          election=nodes      | nodes must have at least three addresses when election is nodes; Property: jedis-failover.nodes
+          election=nodes      | nodes must have at least three addresses; Property: jedis-failover.nodes
           election=raft       | Property: jedis-failover.election; Value: "raft"
-          database=0          | No failover mode is configured; Set jedis-failover.preset=recommended (automatic failover by node election), or exactly one of jedis-failover.election=nodes (node election), jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
+          static-nodes=false  | nodes must have at least three addresses
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {
     assertThat(told("nodes=127.0.0.1:1,127.0.0.1:2", setting))
         .contains(List.of(expected.split("; ")));
+  }
+
+  @Test
+  void twoNodesGetTheRemediesAsProperties() {
+    String analysis = told("nodes=127.0.0.1:1,127.0.0.1:2");
+
+    assertThat(analysis)
+        .startsWith(
+            "The Jedis Failover configuration is invalid: nodes must have at least three addresses")
+        .endsWith(
+            "\nList a third server in jedis-failover.nodes, or set jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) or jedis-failover.static-nodes=true (no automatic failover).")
+        .doesNotContain("election");
+  }
+
+  @Test
+  void twoModesGetTheChoiceAsProperties() {
+    assertThat(told("nodes=127.0.0.1:1,127.0.0.1:2", "election=nodes", "static-nodes=true"))
+        .contains(
+            "More than one failover mode is configured",
+            "Keep only one of jedis-failover.election=nodes",
+            "jedis-failover.static-nodes=true");
   }
 
   @Test
@@ -122,7 +143,7 @@ class StartFailureTest {
     try (Socket closed = new Socket()) { // reserves a port on which nothing listens
       closed.bind(new InetSocketAddress("127.0.0.1", 0));
       String nodes = "nodes=127.0.0.1:" + closed.getLocalPort();
-      assertThat(told(nodes, "static-nodes=true", "start-timeout=100ms"))
+      assertThat(told(nodes, "start-timeout=100ms"))
           .startsWith("No Redis master: ")
           .contains("'mymaster'", "within 100 ms", "jedis-failover.start-timeout")
           .doesNotContain("Sentinels", "listen");

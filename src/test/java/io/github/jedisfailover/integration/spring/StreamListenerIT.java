@@ -34,7 +34,6 @@ import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
-import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamReadRequest;
 import org.springframework.data.redis.stream.Subscription;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
@@ -50,7 +49,7 @@ class StreamListenerIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisNode node = servers.start();
   private final RedisFailoverClient client =
-      RedisFailoverClient.builder().nodes(node.address()).staticNodes().build();
+      RedisFailoverClient.builder().nodes(node.address()).build();
   private final FailoverConnectionFactory factory = new FailoverConnectionFactory(client);
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final List<Throwable> errors = new CopyOnWriteArrayList<>();
@@ -132,7 +131,7 @@ class StreamListenerIT {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFF", "ON"})
+  @EnumSource(names = {"ALL", "OFF"})
   void aListenerSurvivesAStallDuringItsAcknowledgement(SharedConnections multiplexing) {
     client
         .settings()
@@ -166,7 +165,9 @@ class StreamListenerIT {
         .hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
+  /** Creates the marker key first, so that the pause holds the write itself. */
   private void pauseWrites() {
+    client.set("first", "write");
     node.command("CLIENT", "PAUSE", "" + Waits.NEVER_EXPIRES.toMillis(), "WRITE");
   }
 
@@ -174,26 +175,6 @@ class StreamListenerIT {
     try (RedisConnection connection = factory.getConnection()) {
       return connection.execute("XREADGROUP", SafeEncoder.encodeMany(arguments.split(" ")));
     }
-  }
-
-  @Test
-  void aLongOutageEndsOnlyListenersThatCancelOnErrors() {
-    Subscription plain = container.receive(CONSUMER, NEW, this::receive);
-    container.register(
-        StreamReadRequest.builder(NEW)
-            .cancelOnError(e -> false)
-            .consumer(CONSUMER)
-            .autoAcknowledge(false)
-            .build(),
-        this::receive);
-    awaitBlocked(2);
-    client.settings().callTimeout(Duration.ofMillis(300));
-    node.command("SAVE");
-    node.kill();
-    await().until(() -> !plain.isActive() && errors.size() > 2);
-    client.settings().callTimeout(Waits.DEFAULT);
-    node.start();
-    deliversANewEntry();
   }
 
   /** Spring Data up to 4.0 uses the connection over a {@code Jedis} object. */

@@ -12,7 +12,6 @@ import io.github.jedisfailover.testsupport.Waits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +30,7 @@ import org.springframework.data.redis.stream.StreamMessageListenerContainer;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadParams;
 
-/** Covers Spring's blocking stream reads during an outage, with the preset {@code recommended}. */
+/** Covers Spring's blocking stream reads during an outage. */
 @SuppressWarnings("unchecked") // Spring's reads have generic varargs.
 class StreamOutageIT {
   private static final Duration CALL_TIMEOUT = Duration.ofMillis(300);
@@ -54,9 +53,7 @@ class StreamOutageIT {
     if (client != null) {
       client.close();
     }
-    Map<String, Object> all = new HashMap<>(settings);
-    all.putIfAbsent("preset", "recommended");
-    client = RedisFailoverClient.builder().nodes(node.address()).settings(all).build();
+    client = RedisFailoverClient.builder().nodes(node.address()).settings(settings).build();
     redis = new StringRedisTemplate(new FailoverConnectionFactory(client));
   }
 
@@ -116,11 +113,9 @@ class StreamOutageIT {
   }
 
   @Test
-  void aReadThrowsWithoutThePresetOrIfItFailsFast() {
+  void aReadThrowsIfItFailsFast() {
     refuseWrites();
     redis = new StringRedisTemplate(new FailoverConnectionFactory(client.failingFast()));
-    assertThatThrownBy(() -> poll(block(1))).hasCauseInstanceOf(MasterUnavailableException.class);
-    connect(Map.of("preset", "standard", "callTimeout", CALL_TIMEOUT));
     assertThatThrownBy(() -> poll(block(1))).hasCauseInstanceOf(MasterUnavailableException.class);
   }
 

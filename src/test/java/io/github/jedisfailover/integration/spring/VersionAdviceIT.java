@@ -29,8 +29,7 @@ class VersionAdviceIT {
 
   private final RedisServers servers = RedisServers.open();
   private final RedisNode redis = servers.start();
-  private final String uri =
-      "--jedis-failover.uri=redis+failover://" + redis.address() + "?election=nodes";
+  private final String uri = "--jedis-failover.uri=redis+failover://" + redis.address();
 
   @TempDir private Path directory;
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring.internal;
 
+import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -126,6 +127,11 @@ final class MasterChannel extends ChannelDuplexHandler {
     if (isAdmitted()) {
       context.fireChannelInactive();
     }
+  }
+
+  /** Returns the process that the channel leads to. Lettuce writes nothing before that is known. */
+  AdmittedMaster master() {
+    return Objects.requireNonNull(handshake).master();
   }
 
   boolean isOutdated() {

@@ -104,6 +104,7 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   public void afterChannelInitialized(Channel channel) {
     MasterChannel handler = new MasterChannel(channel, this);
     channel.pipeline().addFirst(handler, new UnblockedReplyFilter(handler::abort));
+    channel.pipeline().addLast(new WriteGate(handler::master, master()));
     channels.add(handler);
     channel.closeFuture().addListener(closed -> channels.remove(handler));
   }

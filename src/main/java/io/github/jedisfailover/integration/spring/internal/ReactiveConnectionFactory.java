@@ -96,7 +96,8 @@ public class ReactiveConnectionFactory
 
   @Override
   public ReactiveRedisConnection getReactiveConnection() {
-    return ((ReactiveRedisConnectionFactory) lettuce).getReactiveConnection();
+    return FilteredReactiveConnection.of(
+        ((ReactiveRedisConnectionFactory) lettuce).getReactiveConnection());
   }
 
   @Override

@@ -75,11 +75,21 @@ public final class LinkSocket {
    *     exception
    */
   public Connection connect() {
+    return connect(reply -> {});
+  }
+
+  /**
+   * As {@link #connect()}.
+   *
+   * @param onBusy receives each {@code BUSY} reply, even if the sender of the command ignores it.
+   *     During a script, the reply to the next command can take seconds.
+   */
+  public Connection connect(Consumer<String> onBusy) {
     try {
       Connection connection =
           JavaAgents.PRESENT
-              ? new UntracedConnection(new OneSocket(), config)
-              : new Connection(new OneSocket(), config);
+              ? new UntracedConnection(new OneSocket(), config, onBusy)
+              : new LinkConnection(new OneSocket(), config, onBusy);
       greeting.accept(connection);
       return connection;
     } catch (JedisConnectionException e) {

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.internal.base.jedis.ConnectionFields;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -14,9 +14,9 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * poll would otherwise start a trace.
  */
 @NullMarked
-final class UntracedConnection extends Connection {
-  UntracedConnection(JedisSocketFactory socket, JedisClientConfig config) {
-    super(socket, config);
+final class UntracedConnection extends LinkConnection {
+  UntracedConnection(JedisSocketFactory socket, JedisClientConfig config, Consumer<String> onBusy) {
+    super(socket, config, onBusy);
   }
 
   @Override

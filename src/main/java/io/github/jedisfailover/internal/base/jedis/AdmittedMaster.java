@@ -26,6 +26,12 @@ public interface AdmittedMaster {
   /** Returns whether the client still uses this process as the master. Never blocks. */
   boolean isCurrent();
 
+  /** Returns the ID of the process, which is empty if the user may not run {@code INFO}. */
+  String runId();
+
+  /** Returns the rules for writes to this process. */
+  DriverWrites writes();
+
   /** Returns an engine for one connection if the settings enable TLS. It may read files. */
   Optional<SSLEngine> newTlsEngine(JedisClientConfig config)
       throws IOException, GeneralSecurityException;

@@ -1,8 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
-import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -11,7 +9,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -72,7 +69,8 @@ final class BoundCommands {
         && ConnectionEffect.of(commands.get(0)) == ConnectionEffect.UNWATCH;
   }
 
-  private void exchange(
+  /** Sends the commands, and adds their replies to the list. */
+  void exchange(
       ClientCalls.Loan loan, List<CommandArguments> commands, List<@Nullable Object> replies) {
     if (!commands.isEmpty()) {
       List<@Nullable Object> raw = loan.batch(commands, state.isQueueing());
@@ -92,7 +90,8 @@ final class BoundCommands {
       return reply;
     }
     if (state.isQueueing() && !"RESET".equals(ConnectionEffect.word(command, 0))) {
-      queued.add(command);
+      // Without an effect, only the name is needed again, so a transaction retains no values.
+      queued.add(effect == ConnectionEffect.NONE ? nameOf(command) : command);
       return reply;
     }
     queued.clear();
@@ -103,6 +102,13 @@ final class BoundCommands {
     }
     UnaryOperator<@Nullable Object> form = calls.formOf(command);
     return form == null ? reply : form.apply(reply);
+  }
+
+  private CommandArguments nameOf(CommandArguments command) {
+    CommandArguments last = queued.isEmpty() ? null : queued.get(queued.size() - 1);
+    return last != null && last.size() == 1 && last.getCommand().equals(command.getCommand())
+        ? last
+        : new CommandArguments(command.getCommand());
   }
 
   private @Nullable Object ended(@Nullable Object reply) {
@@ -119,73 +125,23 @@ final class BoundCommands {
     return replies;
   }
 
-  /**
-   * Runs a transaction, and returns the reply to its {@code EXEC}. That command has a round trip of
-   * its own, so the transaction has certainly not run after an earlier failure.
-   */
-  @Nullable Object transaction(List<CommandArguments> commands) {
-    connection.dropIfStale();
-    try {
-      return state.isWatchLost()
-          ? reportLostWatch()
-          : connection.use(loan -> transaction(loan, commands));
-    } finally {
-      boolean open = state.isQueueing() || state.isWatching();
-      queued.clear();
-      state.endTransaction();
-      if (open) {
-        connection.drop();
-      }
+  /** Forgets the transaction. A connection that is still within it is closed. */
+  void endTransaction() {
+    boolean open = state.isQueueing() || state.isWatching();
+    queued.clear();
+    state.endTransaction();
+    if (open) {
+      connection.drop();
     }
-  }
-
-  private @Nullable Object transaction(ClientCalls.Loan loan, List<CommandArguments> commands) {
-    List<CommandArguments> all = new ArrayList<>(commands.size() + 1);
-    all.add(new CommandArguments(Command.MULTI));
-    all.addAll(commands);
-    List<@Nullable Object> replies = new ArrayList<>();
-    boolean watched = state.isWatching();
-    try {
-      exchange(loan, all, replies);
-    } catch (NotAppliedException | MasterUnavailableException e) {
-      throw e; // The durability has prevented the write.
-    } catch (JedisConnectionException e) {
-      if (watched) {
-        return reportLostWatch();
-      }
-      throw new NotAppliedException(
-          "The transaction was not applied, because its connection broke before EXEC was sent", e);
-    }
-    List<JedisDataException> errors = new ArrayList<>();
-    for (Object reply : replies) {
-      if (reply instanceof JedisDataException error) {
-        errors.add(error);
-      }
-    }
-    if (state.isWatchLost() || watched && errors.stream().anyMatch(this::isDemotion)) {
-      return reportLostWatch();
-    }
-    exchange(loan, List.of(new CommandArguments(Command.EXEC)), replies);
-    Object reply = replies.get(replies.size() - 1);
-    if (reply instanceof JedisDataException error) {
-      errors.forEach(error::addSuppressed);
-      // The server has discarded a transaction whose EXEC a switchover had paused.
-      return watched && isDemotion(error) ? reportLostWatch() : error;
-    }
-    return reply;
   }
 
   /** Returns the reply of an aborted transaction, unless Spring expects an exception. */
-  private static @Nullable Object reportLostWatch() {
+  static @Nullable Object reportLostWatch() {
     if (SpringCalls.END_OF_WATCH.isMarked()) {
       throw new NotAppliedException(
           "The transaction was not applied, because its WATCH was lost with the connection to the master",
           null);
     }
     return null;
-  }
-
-  private boolean isDemotion(JedisDataException error) {
-    return ServerError.mentionsDemotion(error.getMessage());
   }
 }

@@ -58,6 +58,11 @@ public interface ClientCalls {
      */
     List<@Nullable Object> batch(List<CommandArguments> commands, boolean queueing);
 
+    /** Runs an exchange whose reply may take until the deadline of a call, as that of a write. */
+    default void outlastingStall(Runnable exchange) {
+      exchange.run();
+    }
+
     /** Sends and flushes a command. Any thread may call it while another one reads. */
     void stream(CommandArguments command);
 
@@ -88,6 +93,9 @@ public interface ClientCalls {
 
   /** Is called when the application has selected another database than the configured one. */
   default void selected(int database) {}
+
+  /** Returns the limit for the commands that the connections of this client keep. */
+  BufferBudget budget();
 
   JedisClientConfig config();
 

@@ -2,9 +2,10 @@ package io.github.jedisfailover.internal.base.jedis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.args.Rawable;
 
 /** Keeps the commands of a pipeline or transaction until they are sent. Not thread-safe. */
 @NullMarked
@@ -14,9 +15,13 @@ final class CommandBuffer {
 
   private static final long MAX_BYTES = 8 << 20;
 
+  private final BufferBudget.Account account;
   private List<CommandArguments> commands = List.of();
-  private long bytes;
   private boolean hasEffects;
+
+  CommandBuffer(BufferBudget budget) {
+    account = budget.open();
+  }
 
   void add(CommandArguments command, ConnectionEffect effect) {
     if (commands.isEmpty()) {
@@ -24,17 +29,21 @@ final class CommandBuffer {
     }
     commands.add(command);
     hasEffects |= effect != ConnectionEffect.NONE;
-    for (Rawable argument : command) {
-      bytes += argument.getRaw().length;
-    }
+    account.add(command);
   }
 
   int size() {
     return commands.size();
   }
 
+  /** Returns whether a pipeline must send its commands before it takes another. */
   boolean isFull() {
-    return commands.size() >= MAX_COMMANDS || bytes >= MAX_BYTES;
+    return commands.size() >= MAX_COMMANDS || account.bytes() >= MAX_BYTES || !account.fits();
+  }
+
+  /** Returns whether a transaction must send its commands before it takes another. */
+  boolean exceedsBudget() {
+    return !account.fits();
   }
 
   /** Returns whether any command has a {@link ConnectionEffect}. */
@@ -42,11 +51,24 @@ final class CommandBuffer {
     return hasEffects;
   }
 
+  /** Removes all commands, and passes them to the sender. Their memory counts until it returns. */
+  <T extends @Nullable Object> T send(Function<List<CommandArguments>, T> sender) {
+    try {
+      return sender.apply(take());
+    } finally {
+      account.clear();
+    }
+  }
+
   /** Removes and returns all commands. */
-  List<CommandArguments> take() {
+  List<CommandArguments> clear() {
+    account.clear();
+    return take();
+  }
+
+  private List<CommandArguments> take() {
     List<CommandArguments> taken = commands;
     commands = List.of();
-    bytes = 0;
     hasEffects = false;
     return taken;
   }

@@ -22,6 +22,7 @@ final class CommandDispatch {
   private final ClientCalls calls;
   private final CallAbort abort;
   private volatile @Nullable BoundCommands bound;
+  private @Nullable BoundTransaction begun; // Null unless a transaction has exceeded the budget.
 
   CommandDispatch(ClientCalls calls, CallAbort abort) {
     this.calls = calls;
@@ -92,13 +93,36 @@ final class CommandDispatch {
   /** Returns the reply to {@code EXEC}, which may be an error. */
   @Nullable Object transaction(
       ClientCalls.@Nullable Commit commit, List<CommandArguments> commands, boolean hasEffects) {
+    BoundTransaction open = begun;
+    begun = null;
     try {
+      if (open != null) {
+        return open.exec(commands);
+      }
       return commit == null || bound != null || hasEffects
-          ? bind().transaction(commands)
+          ? new BoundTransaction(bind()).exec(commands)
           : commit.run(commands);
     } catch (JedisDataException e) {
       return e;
     } finally {
+      releaseIfFree();
+    }
+  }
+
+  /** Sends a part of a transaction, which then needs its connection until it ends. */
+  void queueAtServer(List<CommandArguments> commands) {
+    if (begun == null) {
+      begun = new BoundTransaction(bind());
+    }
+    begun.queue(commands);
+  }
+
+  /** Discards the commands that {@link #queueAtServer} has sent. */
+  void discardQueued() {
+    BoundTransaction open = begun;
+    if (open != null) {
+      begun = null;
+      open.end();
       releaseIfFree();
     }
   }
@@ -125,6 +149,7 @@ final class CommandDispatch {
   private void releaseIfFree() {
     BoundCommands own = bound;
     if (own != null
+        && begun == null
         && own.connection().hasNoStateExceptInfinite()
         && !own.connection().isInfinite()) {
       release();
@@ -135,6 +160,7 @@ final class CommandDispatch {
   boolean release() {
     BoundCommands own = bound;
     if (own != null) {
+      begun = null;
       bound = null;
       own.connection().release();
     }
@@ -143,11 +169,20 @@ final class CommandDispatch {
 
   /** Closes a connection on which the commands of a failed pipeline or listener could continue. */
   void abandon() {
+    discardQueued();
     BoundCommands own = bound;
     if (own != null && (isQueueing() || own.connection().stream() != null)) {
       own.connection().drop();
     }
     releaseIfFree();
+  }
+
+  /** Closes the bound connection, so that ending its state needs no I/O. */
+  void dropConnection() {
+    BoundCommands own = bound;
+    if (own != null) {
+      own.connection().drop();
+    }
   }
 
   int timeoutMillis() {

@@ -22,9 +22,11 @@ import redis.clients.jedis.util.SafeEncoder;
  */
 @NullMarked
 final class CommandFlow {
+  private static final byte[] QUEUED = SafeEncoder.encode("QUEUED");
+
   private final ClientCalls calls;
   private final CommandDispatch dispatch;
-  private final CommandBuffer buffer = new CommandBuffer();
+  private final CommandBuffer buffer;
   private List<@Nullable Object> replies =
       List.of(); // They precede those to the buffered commands.
   private int read;
@@ -32,10 +34,12 @@ final class CommandFlow {
   private ClientCalls.@Nullable Commit commit;
   private boolean wroteEarly; // Whether a batch has written since the application last read.
   private boolean counted;
+  private @Nullable Thread execReader;
 
   CommandFlow(ClientCalls calls, CommandDispatch dispatch) {
     this.calls = calls;
     this.dispatch = dispatch;
+    buffer = new CommandBuffer(calls.budget());
   }
 
   /** Returns whether no command waits to be sent, and no reply waits to be read. */
@@ -62,14 +66,21 @@ final class CommandFlow {
   void exec() {
     boolean hasEffects = buffer.hasEffects();
     collecting = false;
-    reply(dispatch.transaction(commit, buffer.take(), hasEffects));
+    reply(buffer.send(commands -> dispatch.transaction(commit, commands, hasEffects)));
+    execReader = Thread.currentThread();
     count(false);
+  }
+
+  /** Returns the thread whose transaction has run, until it has read the reply. */
+  @Nullable Thread execReader() {
+    return execReader;
   }
 
   void discard() {
     collecting = false;
-    buffer.take();
+    buffer.clear();
     count(false);
+    dispatch.discardQueued();
     if (dispatch.isWatching()) {
       dispatch.batch(List.of(new CommandArguments(Command.UNWATCH)), true, false);
     }
@@ -78,8 +89,11 @@ final class CommandFlow {
 
   void send(CommandArguments command, ConnectionEffect effect) {
     if (collecting) {
+      if (buffer.exceedsBudget()) {
+        dispatch.queueAtServer(buffer.clear());
+      }
       buffer.add(command, effect);
-      reply(SafeEncoder.encode("QUEUED"));
+      reply(QUEUED);
     } else if (effect == ConnectionEffect.SUBSCRIBE || effect == ConnectionEffect.STREAM) {
       runBuffered(false);
       dispatch.beginStream(command, effect);
@@ -110,7 +124,7 @@ final class CommandFlow {
     if (!single || buffer.hasEffects() || dispatch.isQueueing()) {
       return read(1).get(0);
     }
-    CommandArguments command = buffer.take().get(0);
+    CommandArguments command = buffer.clear().get(0);
     count(false);
     if (dispatch.isInfinite()) {
       command.blocking();
@@ -135,6 +149,7 @@ final class CommandFlow {
     if (read == all.size()) {
       replies = List.of();
       read = 0;
+      execReader = null;
     }
     return next;
   }
@@ -147,14 +162,7 @@ final class CommandFlow {
       return;
     }
     boolean hasEffects = buffer.hasEffects();
-    List<CommandArguments> batch = buffer.take();
-    List<@Nullable Object> received;
-    try {
-      received = dispatch.batch(batch, hasEffects, wroteEarly);
-    } catch (JedisException e) {
-      throw wroteEarly ? appliedInPart(e) : e;
-    }
-    wroteEarly = early && (wroteEarly || batch.stream().anyMatch(calls::mayWrite));
+    List<@Nullable Object> received = buffer.send(batch -> run(batch, hasEffects, early));
     count(early);
     if (hasReply()) {
       replies.addAll(received);
@@ -162,6 +170,18 @@ final class CommandFlow {
       replies = received;
       read = 0;
     }
+  }
+
+  private List<@Nullable Object> run(
+      List<CommandArguments> batch, boolean hasEffects, boolean early) {
+    List<@Nullable Object> received;
+    try {
+      received = dispatch.batch(batch, hasEffects, wroteEarly);
+    } catch (JedisException e) {
+      throw wroteEarly ? appliedInPart(e) : e;
+    }
+    wroteEarly = early && (wroteEarly || batch.stream().anyMatch(calls::mayWrite));
+    return received;
   }
 
   /** Jedis' responses cannot carry separate outcomes, so the caller might repeat all commands. */
@@ -173,9 +193,10 @@ final class CommandFlow {
 
   /** Drops the commands that were not sent, and the replies that were not read. */
   void forget() {
-    buffer.take();
+    buffer.clear();
     replies = List.of();
     read = 0;
+    execReader = null;
     collecting = false;
     wroteEarly = false;
     count(false);

@@ -11,7 +11,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * failure or a close.
  *
  * <p>Any thread may close. If another thread is in a call, the close aborts that call, and its
- * thread completes the close.
+ * thread completes the close. Jedis sends {@code EXEC} and reads its reply in separate calls, which
+ * count as one here.
  */
 @NullMarked
 final class ConnectionLifecycle {
@@ -26,6 +27,7 @@ final class ConnectionLifecycle {
   private @Nullable Holder holder;
   private @Nullable CommandEdit edit;
   private volatile boolean disconnected;
+  private volatile boolean discards;
   private boolean closing;
 
   /** The {@code Jedis} object that has opened pipelines and transactions on this connection. */
@@ -75,7 +77,11 @@ final class ConnectionLifecycle {
   void exit() {
     inCall.unlock();
     if (abort.isRequested() && !inCall.isHeldByCurrentThread() && inCall.tryLock()) {
-      closeAndExit();
+      if (flow.execReader() == null) {
+        closeAndExit();
+      } else {
+        inCall.unlock();
+      }
     }
     Reference.reachabilityFence(this); // The client must not reclaim a connection during a call.
   }
@@ -92,6 +98,10 @@ final class ConnectionLifecycle {
     dispatch.abandon();
   }
 
+  void discardAtClose() {
+    discards = true;
+  }
+
   /** Delivers an open pipeline and ends all state. The next command connects again. */
   void close() {
     if (!inCall.tryLock()) {
@@ -100,7 +110,13 @@ final class ConnectionLifecycle {
         return;
       }
     }
-    closeAndExit();
+    Thread reader = flow.execReader();
+    if (reader == null || reader.equals(Thread.currentThread())) {
+      closeAndExit();
+    } else {
+      abort.request();
+      inCall.unlock();
+    }
   }
 
   private void closeAndExit() {
@@ -122,6 +138,10 @@ final class ConnectionLifecycle {
     Holder jedis = holder;
     boolean inTransaction = flow.isCollecting();
     try {
+      if (discards) {
+        dispatch.dropConnection();
+        fail(new JedisConnectionException("The connection was closed"));
+      }
       // Without a timeout, the unread command is a blocking one that its caller is about to await.
       if (pipeline.isDue() && !dispatch.isInfinite()) {
         pipeline.finish(forBatches(), jedis == null ? () -> {} : jedis::syncPipeline);

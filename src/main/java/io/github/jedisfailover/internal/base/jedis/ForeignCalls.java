@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.internal.base.jedis.ClientCalls.Loan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +70,11 @@ record ForeignCalls(UnifiedJedis client) implements ClientCalls {
   @Override
   public boolean mayWrite(CommandArguments command) {
     return true;
+  }
+
+  @Override
+  public BufferBudget budget() {
+    return BufferBudget.ofHeap();
   }
 
   @Override

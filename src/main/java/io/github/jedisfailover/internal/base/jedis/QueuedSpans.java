@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.jedis;
 
 import java.net.Socket;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -15,7 +16,7 @@ import redis.clients.jedis.HostAndPort;
  * thread-safe.
  */
 @NullMarked
-final class QueuedSpans {
+public final class QueuedSpans {
   private @Nullable HostAndPort address;
   private @Nullable Discarding shown;
 
@@ -30,6 +31,16 @@ final class QueuedSpans {
     }
     if (shown != null) {
       shown.sendCommand(command);
+    }
+  }
+
+  /** Shows commands that were multiplexed, unless agents have seen them while they were queued. */
+  public static void showSent(List<CommandArguments> commands, HostAndPort node) {
+    QueuedSpans spans = new QueuedSpans();
+    for (CommandArguments command : commands) {
+      if (!AgentSpan.covers(command)) {
+        spans.show(command, node);
+      }
     }
   }
 

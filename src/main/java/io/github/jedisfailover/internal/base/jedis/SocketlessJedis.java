@@ -111,6 +111,11 @@ public abstract class SocketlessJedis extends Jedis {
     shared.edit(edit);
   }
 
+  /** Makes each later close send nothing, not even an open pipeline. Any thread may call it. */
+  protected final void discardAtClose() {
+    shared.discardAtClose();
+  }
+
   /** Returns the database that the next command uses. */
   protected final int database() {
     return shared.dispatch.database();
@@ -146,7 +151,9 @@ public abstract class SocketlessJedis extends Jedis {
       }
       forgetFailed();
       try {
-        closeTransaction();
+        if (isInMulti()) { // Another thread may be decoding the replies of one that has ended.
+          closeTransaction();
+        }
       } catch (JedisException e) {
         // The transaction has not run, and its connection is closed.
       }

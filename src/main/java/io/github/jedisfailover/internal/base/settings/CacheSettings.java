@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
 import io.github.jedisfailover.config.CacheLimits;
-import io.github.jedisfailover.config.FailoverConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,30 +52,33 @@ final class CacheSettings {
    *
    * @throws IllegalArgumentException if the cache has limits, but is neither enabled nor disabled
    */
-  FailoverConfig.Builder applyTo(FailoverConfig given) {
+  void applyTo(ClientDraft client) {
     boolean isUntouched =
         enabled == null
             && maxSize == null
             && limits.isEmpty()
-            && given.cacheLimits() == CacheLimits.DEFAULT;
-    if (isUntouched && given.cacheConfig().isEmpty()) {
-      return given.toBuilder(); // A start without a cache need not load its classes.
+            && client.cacheLimits == CacheLimits.DEFAULT;
+    CacheConfig given = client.cacheConfig;
+    if (isUntouched && given == null) {
+      return; // A start without a cache need not load its classes.
     }
-    CacheConfig before = given.cacheConfig().orElseGet(() -> CacheConfig.builder().build());
+    CacheConfig before = given == null ? CacheConfig.builder().build() : given;
     int size = maxSize == null ? before.getMaxSize() : maxSize;
-    CacheLimits changed = given.cacheLimits();
+    CacheLimits changed = client.cacheLimits;
     for (UnaryOperator<CacheLimits> change : limits) {
       changed = change.apply(changed);
     }
-    if (enabled == null ? given.cacheConfig().isPresent() : enabled) {
-      return given.toBuilder()
+    if (enabled == null ? given != null : enabled) {
+      client
           .cacheConfig(CacheConfig.builder().maxSize(size).cacheable(before.getCacheable()).build())
           .cacheLimits(changed);
+      return;
     }
     if (enabled == null && (size != before.getMaxSize() || !changed.equals(CacheLimits.DEFAULT))) {
       throw new IllegalArgumentException(
           "cache.enabled must be set, or cacheConfig(..) called, when a limit of the cache is set");
     }
-    return given.toBuilder().withoutCache();
+    client.cacheConfig = null;
+    client.cacheLimits = CacheLimits.DEFAULT;
   }
 }

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.settings;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.metrics.CallObserver;
 import org.jspecify.annotations.NullMarked;
@@ -16,5 +15,5 @@ public interface CallObserverSource extends FailoverListener {
    *
    * @param own the application's observer
    */
-  CallObserver beside(CallObserver own, FailoverConfig config);
+  CallObserver beside(CallObserver own);
 }

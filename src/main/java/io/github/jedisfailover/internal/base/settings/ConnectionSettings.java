@@ -41,7 +41,7 @@ final class ConnectionSettings {
             .about("Name that each connection sets with CLIENT SETNAME."),
         Setting.of("protocol", String.class, ConnectionSettings::protocol)
             .about("Protocol version of the connections.", "auto")
-            .choice("auto", "The protocol that the first responding node negotiates.")
+            .choice("auto", "RESP2, or RESP3 with token-based authentication.")
             .choice("resp2", "RESP2, which Spring Data expects.")
             .choice("resp3", "RESP3. Some replies have types that Spring Data does not expect.")
             .shown(
@@ -53,8 +53,7 @@ final class ConnectionSettings {
                 "connectionTimeout",
                 Duration.class,
                 (d, t) ->
-                    number(
-                        d, millis(t, 1), DefaultJedisClientConfig.Builder::connectionTimeoutMillis))
+                    number(d, millis(t), DefaultJedisClientConfig.Builder::connectionTimeoutMillis))
             .about("Timeout for opening a connection.", "2s")
             .shown(c -> c.clientConfig().getConnectionTimeoutMillis() + " ms")
             .live(),
@@ -68,7 +67,7 @@ final class ConnectionSettings {
                 (d, t) ->
                     number(
                         d,
-                        millis(t, 0),
+                        (int) t.duration(Duration.ZERO, MAX_TIMEOUT).toMillis(),
                         DefaultJedisClientConfig.Builder::blockingSocketTimeoutMillis))
             .about("Timeout for the reply to a blocking command, or 0 for no limit.", "0ms")
             .shown(c -> c.clientConfig().getBlockingSocketTimeoutMillis() + " ms"),
@@ -102,12 +101,12 @@ final class ConnectionSettings {
     draft.login.changes.add(change);
   }
 
-  private static int millis(Text text, long min) {
-    return (int) text.duration(Duration.ofMillis(min), MAX_TIMEOUT).toMillis();
+  private static int millis(Text text) {
+    return ClientDraft.millis(text.name(), text.duration());
   }
 
   private static void socketTimeout(Draft draft, Text text) {
-    int millis = millis(text, 1);
+    int millis = millis(text);
     draft.client.socketTimeout(Duration.ofMillis(millis));
     // The value also overrides a clientConfig or a preset that is set later.
     number(draft, millis, DefaultJedisClientConfig.Builder::socketTimeoutMillis);

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.settings;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -21,7 +20,7 @@ public final class Setting {
   private String unset;
   private boolean secret;
   private boolean live;
-  private Function<FailoverConfig, Object> shown;
+  private Function<ResolvedConfig, Object> shown;
 
   private Setting(String name, Class<?> type, boolean list, BiConsumer<Draft, Text> effect) {
     this.name = name;
@@ -76,7 +75,7 @@ public final class Setting {
   }
 
   /** What the dump shows, and is logged of a change: no secret. */
-  Setting shown(Function<FailoverConfig, Object> value) {
+  Setting shown(Function<ResolvedConfig, Object> value) {
     shown = value;
     return this;
   }
@@ -128,7 +127,7 @@ public final class Setting {
   }
 
   /** What is told of its value there. */
-  public Object in(FailoverConfig config) {
+  public Object in(ResolvedConfig config) {
     return shown.apply(config);
   }
 

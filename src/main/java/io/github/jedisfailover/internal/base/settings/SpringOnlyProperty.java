@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.base.settings;
 
 import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The properties that configure the Spring integration instead of the client. Spring rejects a
@@ -18,16 +17,16 @@ public enum SpringOnlyProperty {
       false,
       "Whether to add a reactive connection factory, with which Lettuce follows the master."),
   OBSERVATIONS(
-      null,
-      "Whether each call is a Micrometer observation. The default is true with the presets recommended and standard, and false without them."),
+      true,
+      "Whether each call is a Micrometer observation. The default is false if Micrometer Tracing is present and a Java agent traces Jedis."),
   COMPATIBILITY(
       "jedis",
       "The Spring Data driver to imitate. With lettuce, exceptions and script results are Lettuce's, reads go to the master, and spring.data.redis.timeout or 60s is the default of call-timeout and socket-timeout.");
 
-  private final @Nullable Object byDefault;
+  private final Object byDefault;
   private final String description;
 
-  SpringOnlyProperty(@Nullable Object byDefault, String description) {
+  SpringOnlyProperty(Object byDefault, String description) {
     this.byDefault = byDefault;
     this.description = description;
   }
@@ -37,8 +36,7 @@ public enum SpringOnlyProperty {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns null if the default depends on other settings. */
-  public @Nullable Object byDefault() {
+  public Object byDefault() {
     return byDefault;
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.internal.base.text.Checks;
 import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -30,10 +31,7 @@ record Text(String name, String value) {
     } catch (NumberFormatException e) {
       throw wrong("a whole number in " + min + ".." + max);
     }
-    if (number < min || number > max) {
-      throw new IllegalArgumentException(name + " must be " + min + ".." + max + ", was " + number);
-    }
-    return number;
+    return Checks.between(name, number, min, max);
   }
 
   /** Reads a number of bytes. As in Spring, the units KB, MB and GB are powers of 1,024. */
@@ -56,19 +54,12 @@ record Text(String name, String value) {
   }
 
   Duration duration(Duration min, Duration max) {
-    Duration duration = duration();
-    if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      throw new IllegalArgumentException(
-          name
-              + " must be "
-              + min.toMillis()
-              + " ms.."
-              + max.toMillis()
-              + " ms, was "
-              + duration.toMillis()
-              + " ms");
-    }
-    return duration;
+    return Checks.between(name, duration(), min, max);
+  }
+
+  /** Returns whether the value is {@code off}, which a YAML 1.1 parser turns into a boolean. */
+  boolean isOff() {
+    return value.trim().matches("(?i)off|false");
   }
 
   /** Parts between commas. */

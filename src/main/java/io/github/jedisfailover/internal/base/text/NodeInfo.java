@@ -104,6 +104,11 @@ public final class NodeInfo {
     return i < end ? value(i) : "";
   }
 
+  /** Whether {@code min-replicas-to-write} is set, and no replica counts for it. */
+  public boolean hasNoGoodReplica() {
+    return number("min_slaves_good_slaves").orElse(1) == 0;
+  }
+
   private int find(String name) {
     int length = name.length();
     int i = first;

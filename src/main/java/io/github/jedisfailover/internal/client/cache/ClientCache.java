@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.config.CacheLimits;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.cache.CacheCounters.Count;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.probe.Probes;
@@ -41,12 +41,12 @@ public final class ClientCache implements AutoCloseable {
 
   /** Starts nothing. */
   public ClientCache(
-      Supplier<FailoverConfig> settings,
+      Supplier<ResolvedConfig> settings,
       Probes probes,
       MonotonicClock clock,
       DaemonThreads threads,
       FailoverMetrics metrics) {
-    FailoverConfig config = settings.get();
+    ResolvedConfig config = settings.get();
     CacheConfig wanted = config.cacheConfig().orElseThrow();
     this.clock = clock;
     limits = config.cacheLimits();

@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.client.cache;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.probe.Probes;
@@ -41,7 +41,7 @@ final class TrackingLoop implements AutoCloseable {
   /** The metrics are reported and the connections are checked at least this often. */
   private static final long LONGEST_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final Supplier<FailoverConfig> settings;
+  private final Supplier<ResolvedConfig> settings;
   private final Probes probes;
   private final EntryStore store;
   private final CacheCounters counters;
@@ -61,7 +61,7 @@ final class TrackingLoop implements AutoCloseable {
   private volatile boolean closed;
 
   TrackingLoop(
-      Supplier<FailoverConfig> settings,
+      Supplier<ResolvedConfig> settings,
       Probes probes,
       EntryStore store,
       CacheCounters counters,
@@ -244,7 +244,7 @@ final class TrackingLoop implements AutoCloseable {
 
   /** Returns how long the master may leave a request without any reply. */
   private long timeoutNanos() {
-    FailoverConfig config = settings.get();
+    ResolvedConfig config = settings.get();
     int millis =
         LimitRule.shorter(
             config.clientConfig().getSocketTimeoutMillis(), config.checkTimeoutMillis());

@@ -25,7 +25,11 @@ public record Progress(Kind kind, Position position, String former, long formerU
 
   /** Reads the section {@code replication} of INFO; empty if the server is older than Redis 4. */
   public static Optional<Progress> parse(String text) {
-    NodeInfo info = NodeInfo.parse(text);
+    return of(NodeInfo.parse(text));
+  }
+
+  /** As {@link #parse}, for a reply that is already parsed. */
+  public static Optional<Progress> of(NodeInfo info) {
     if (info.history().isEmpty() || info.offset().isEmpty()) {
       return Optional.empty();
     }
@@ -45,6 +49,11 @@ public record Progress(Kind kind, Position position, String former, long formerU
       return Kind.SYNCING;
     }
     return info.linkUp() ? Kind.IN_STEP : Kind.CUT_OFF;
+  }
+
+  /** Whether its offset describes its data. A replica reports 1 once it cannot resume. */
+  public boolean hasPosition() {
+    return kind != Kind.SYNCING && (kind != Kind.CUT_OFF || position.offset() != 1);
   }
 
   /** Whether this node has run all that the position stands for. */

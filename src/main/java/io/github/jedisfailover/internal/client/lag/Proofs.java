@@ -53,23 +53,17 @@ public final class Proofs {
   private final String history;
   private final List<Sample> samples; // oldest first, all of one history
   private final Map<NodeAddress, Standing> standings;
-  private final MasterlessReplicas orphans;
 
   private Proofs(Reign reign, List<Sample> samples, Map<NodeAddress, Standing> standings) {
-    this(reign, "", samples, standings, MasterlessReplicas.NONE);
+    this(reign, "", samples, standings);
   }
 
   private Proofs(
-      Reign reign,
-      String history,
-      List<Sample> samples,
-      Map<NodeAddress, Standing> standings,
-      MasterlessReplicas orphans) {
+      Reign reign, String history, List<Sample> samples, Map<NodeAddress, Standing> standings) {
     this.reign = reign;
     this.history = history;
     this.samples = samples;
     this.standings = standings;
-    this.orphans = orphans;
   }
 
   public Reign reign() {
@@ -103,12 +97,11 @@ public final class Proofs {
     Position position = progress.position();
     Sample sample = new Sample(askedNanos, position.offset());
     if (!position.history().equals(history)) {
-      return new Proofs(
-          reign, position.history(), List.of(sample), Map.of(), MasterlessReplicas.NONE);
+      return new Proofs(reign, position.history(), List.of(sample), Map.of());
     }
     Map<NodeAddress, Standing> next = new HashMap<>();
     standings.forEach((node, known) -> next.put(node, provenBy(sample, known)));
-    return new Proofs(reign, history, thinned(sample), next, MasterlessReplicas.NONE);
+    return new Proofs(reign, history, thinned(sample), next);
   }
 
   private static Standing provenBy(Sample sample, Standing known) {
@@ -151,8 +144,7 @@ public final class Proofs {
     Position position = progress.position();
     boolean ours = position.history().equals(history);
     if (ours && progress.kind() == Progress.Kind.CUT_OFF) {
-      return new Proofs( // it keeps what it had
-          reign, history, samples, standings, orphans.heard(node, askedNanos, position));
+      return this; // it keeps what it had
     }
     Map<NodeAddress, Standing> next = new HashMap<>(standings);
     boolean inStep = ours && progress.kind() == Progress.Kind.IN_STEP;
@@ -161,7 +153,7 @@ public final class Proofs {
     } else {
       next.remove(node);
     }
-    return new Proofs(reign, history, samples, next, inStep ? MasterlessReplicas.NONE : orphans);
+    return new Proofs(reign, history, samples, next);
   }
 
   private Standing standing(long askedNanos, Progress progress) {
@@ -177,6 +169,18 @@ public final class Proofs {
   /** Whether the master has told its offset when it was asked then or later. */
   public boolean knowsMasterSince(long nanos) {
     return !samples.isEmpty() && samples.get(samples.size() - 1).atNanos() - nanos >= 0;
+  }
+
+  /** Returns the master's earliest known position at this time or later, or {@code null}. */
+  public Position masterSince(long nanos) {
+    if (!knowsMasterSince(nanos)) {
+      return null;
+    }
+    int first = samples.size() - 1;
+    while (first > 0 && samples.get(first - 1).atNanos() - nanos >= 0) {
+      first--;
+    }
+    return new Position(history, samples.get(first).offset());
   }
 
   /** What is known of a replica, {@code null} if nothing is. */
@@ -222,51 +226,6 @@ public final class Proofs {
   public Standing proofOf(long askedNanos, Progress progress) {
     boolean ours = progress.position().history().equals(history);
     return ours && progress.kind() == Progress.Kind.IN_STEP ? standing(askedNanos, progress) : null;
-  }
-
-  /**
-   * Takes the answer of a replica that was asked after the master had refused a connection.
-   *
-   * @param goneNanos before the master did: it may be back since
-   * @param replicas how many there are
-   */
-  public Proofs orphaned(
-      Reign asked,
-      NodeAddress node,
-      long askedNanos,
-      Progress progress,
-      long goneNanos,
-      int replicas) {
-    if (!asked.equals(reign) || !isOrphan(progress)) {
-      return this;
-    }
-    Standing standing = new Standing(progress.position(), progress, askedNanos, true, goneNanos);
-    return new Proofs(reign, history, samples, standings, orphans.with(replicas, node, standing));
-  }
-
-  /**
-   * What proves that a replica has all that is left of a master that was gone at that moment;
-   * {@code null} if nothing does. It is no bound on a lag: the next master may have more.
-   */
-  public Standing heir(NodeAddress node) {
-    return orphans.heir(node);
-  }
-
-  /**
-   * The same, of a replica that says this now: it may have lost that since, or be another process.
-   */
-  public Standing heir(NodeAddress node, Progress said) {
-    Standing heir = heir(node);
-    boolean still = heir != null && isOrphan(said);
-    return still && said.position().offset() >= heir.position().offset() ? heir : null;
-  }
-
-  /** Whether it has lost the master too, or already has the next one, and gets no more of it. */
-  private boolean isOrphan(Progress said) {
-    boolean lost =
-        said.kind() == Progress.Kind.CUT_OFF && said.position().history().equals(history);
-    boolean movedOn = said.kind() != Progress.Kind.SYNCING && said.former().equals(history);
-    return !history.isEmpty() && (lost || movedOn);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.observe;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
 import io.github.jedisfailover.internal.base.settings.CallObserverSource;
@@ -15,12 +14,11 @@ final class CallObservers {
       CallbackGuard guard,
       CallObserver meters,
       CallObserver own,
-      List<FailoverListener> listeners,
-      FailoverConfig config) {
+      List<FailoverListener> listeners) {
     CallObserver all = both(guarded(guard, meters), guarded(guard, own));
     for (FailoverListener listener : listeners) {
       if (listener instanceof CallObserverSource source) {
-        all = both(all, guarded(guard, source.beside(own, config)));
+        all = both(all, guarded(guard, source.beside(own)));
       }
     }
     return all;

@@ -86,8 +86,12 @@ final class HealthRule {
         .toList();
   }
 
-  static HealthReport judge(Seen seen, MasterCheck.Result checked, List<String> threadProblems) {
+  static HealthReport judge(
+      Seen seen, MasterCheck.Result checked, List<String> threadProblems, String blockedWrites) {
     HealthRule rule = new HealthRule(seen);
+    if (!blockedWrites.isEmpty() && !seen.closed()) {
+      rule.down.add("Writes are blocked, because " + blockedWrites + ".");
+    }
     threadProblems.stream()
         .distinct()
         .forEach(
@@ -305,8 +309,8 @@ final class HealthRule {
     }
     if (seen.masterTrouble().contains(MasterDownReason.MAY_LACK_WRITES)) {
       return "The monitors promote a replica that is known to have these writes. If there is none,"
-          + " as after a restart of all nodes, an operator must choose the master with the settle"
-          + " command, unless 'whenUncertain' is promote.";
+          + " as after a restart of all nodes, they choose the best data once all nodes answer. If"
+          + " 'whenUncertain' is strict, an operator must choose with the settle command.";
     }
     return hasObstacles()
         ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.observe;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.discovery.Opinions;
@@ -21,7 +21,7 @@ final class LiveFigures implements ClientFigures {
   private final MonotonicClock clock;
   private volatile Parts parts;
 
-  LiveFigures(FailoverConfig config, MonotonicClock clock) {
+  LiveFigures(ResolvedConfig config, MonotonicClock clock) {
     this.client = config.clientName();
     this.masterName = config.masterName();
     this.clock = clock;

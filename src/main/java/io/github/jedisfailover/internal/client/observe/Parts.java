@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.observe;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePools;
@@ -18,10 +18,11 @@ import java.util.function.Supplier;
  * @param cache {@code null} without client-side caching
  * @param closed whether the client was closed
  * @param threadProblems describes the threads that keep failing
+ * @param blockedWrites says why writes wait for replicas; empty if they do not
  * @param slowReplicas describes the replicas that lose their turns
  */
 public record Parts(
-    Supplier<FailoverConfig> settings,
+    Supplier<ResolvedConfig> settings,
     TopologyHub topology,
     TopologySource source,
     NodePools pools,
@@ -30,4 +31,5 @@ public record Parts(
     ClientCache cache,
     BooleanSupplier closed,
     Supplier<List<String>> threadProblems,
+    Supplier<String> blockedWrites,
     Supplier<List<String>> slowReplicas) {}

@@ -36,7 +36,7 @@ final class WriteCheck {
     }
     // The field exists only with min-replicas-to-write, whose value INFO does not show.
     OptionalLong good = info.number("min_slaves_good_slaves");
-    if (good.orElse(1) == 0) {
+    if (info.hasNoGoodReplica()) {
       errors.add(ServerError.NOREPLICAS);
     } else if (!info.master() || good.isPresent() || isAboveMaxmemory(info) || failedToSave(info)) {
       errors.addAll(tryWrite(master, connection, info));

@@ -149,7 +149,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     long begin = meter.begin();
     try {
       if (gate != null) {
-        made.server().askPathAtOnce();
         gate.admit(made, () -> made.open(config));
       } else {
         copies.admit(made, () -> made.open(config));
@@ -200,7 +199,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
    *
    * @param loans tells when whatever holds the connection was given back and lent
    */
-  boolean mayBeLent(NodeConnection connection, PooledObject<?> loans) {
+  private boolean mayBeLent(NodeConnection connection, PooledObject<?> loans) {
     if (!isCurrent(connection)) {
       return false;
     }

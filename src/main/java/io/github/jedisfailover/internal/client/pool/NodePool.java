@@ -182,7 +182,7 @@ public final class NodePool {
     return pool;
   }
 
-  /** For a pool of other objects, each of which holds a connection. */
+  /** Opens connections that are not kept in the pool. */
   public NodeDialler dialler() {
     return dialler;
   }
@@ -226,7 +226,7 @@ public final class NodePool {
   public NodeConnection borrowUnlessShared(SharedUse use, Duration maxWait, BooleanSupplier worth) {
     refuseIfRetired();
     SharedSlot slot = slots.get(use.ordinal());
-    Alternative shared = new Alternative(() -> !isDemoted() && slot.isReadyForQueued(), worth);
+    Alternative shared = new Alternative(() -> !isDemoted() && slot.isReady(), worth);
     Duration wait = limited(maxWait);
     NodeConnection lent;
     try {
@@ -303,7 +303,7 @@ public final class NodePool {
   }
 
   /** Returns the failure of a borrower whose connection has not answered its check in time. */
-  public LeaseFailedException checkTimedOut() {
+  private LeaseFailedException checkTimedOut() {
     return new LeaseFailedException(
         LeaseFailedException.Reason.CONNECT,
         "Cannot connect to " + address,
@@ -414,13 +414,9 @@ public final class NodePool {
     return (NodeConnection) loans.take(left, refusal); // The pool's factory makes no other kind.
   }
 
-  /**
-   * The connection that many callers use at once; {@code null} if there is none at the moment.
-   *
-   * @param always else only while there are more callers than the pool has connections for
-   */
-  public SharedConnection shared(SharedUse use, boolean always, long now) {
-    return isDemoted() ? null : slots.get(use.ordinal()).get(always, now);
+  /** The connection that many callers use at once; {@code null} if there is none at the moment. */
+  public SharedConnection shared(SharedUse use, long now) {
+    return isDemoted() ? null : slots.get(use.ordinal()).get(now);
   }
 
   public Multiplexing sharing() {
@@ -465,7 +461,7 @@ public final class NodePool {
   }
 
   /** Wakes sleeping callers. Call it only once they can borrow the returned connection. */
-  public void announceReturn(Connection connection) {
+  void announceReturn(Connection connection) {
     if (!connection.isBroken()) {
       waiters.connectionAvailable();
     }

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.client.pool;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
@@ -54,7 +54,7 @@ public final class NodePools implements AutoCloseable {
   /** A replica with no free connection passes the read on soon, to the next node. */
   private static final Duration REPLICA_WAIT = Duration.ofMillis(100);
 
-  private volatile FailoverConfig config;
+  private volatile ResolvedConfig config;
   private volatile JedisClientConfig connections;
   private final MonotonicClock clock;
   private final FailoverMetrics metrics;
@@ -84,7 +84,7 @@ public final class NodePools implements AutoCloseable {
    * @param witness told of the commands that masters run
    */
   public NodePools(
-      FailoverConfig config,
+      ResolvedConfig config,
       JedisClientConfig connections,
       MonotonicClock clock,
       FailoverMetrics metrics,
@@ -276,7 +276,7 @@ public final class NodePools implements AutoCloseable {
    *
    * @param opened how to connect from now on
    */
-  public void configure(FailoverConfig changed, JedisClientConfig opened) {
+  public void configure(ResolvedConfig changed, JedisClientConfig opened) {
     lock.lock();
     try {
       boolean same = opened == connections;

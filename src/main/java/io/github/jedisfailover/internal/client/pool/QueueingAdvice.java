@@ -26,10 +26,11 @@ public final class QueueingAdvice {
 
   /** Must be called before the next borrower can get the connection. */
   void returned(NodePool pool, NodeConnection connection, MonotonicClock clock) {
-    if (!logged && connection.hasServedWithoutBlocking() && pool.waiting() > 0) {
+    if (!logged && connection.hasServedWithoutBlocking() && pool.loans().hasWaiters()) {
       record(
           pool,
           "pool.maxTotal",
+          "Raise it and pool.maxIdle. If sharedConnections is off, multiplexing also helps",
           pool.mostLent(),
           queueing ->
               queueing.servedByPool(
@@ -43,13 +44,15 @@ public final class QueueingAdvice {
       record(
           pool,
           "sharedWriteLimit",
-          pool.sharing().writeLimit(pool),
+          "Raise it to the number of concurrent writes",
+          pool.sharing().writeLimit(),
           queueing -> queueing.servedAtWriteLimit(now));
     }
   }
 
   /** A sample of the calls is enough, so no caller waits for the lock. */
-  private void record(NodePool pool, String setting, int limit, Consumer<SustainedQueueing> call) {
+  private void record(
+      NodePool pool, String setting, String remedy, int limit, Consumer<SustainedQueueing> call) {
     if (!lock.tryLock()) {
       return;
     }
@@ -64,13 +67,11 @@ public final class QueueingAdvice {
       lock.unlock();
     }
     log.warn(
-        "[{}] calls keep queueing for the healthy node {}, because {} is {}. The"
-            + " recommended settings are sharedConnections: all, with sharedWriteLimit at the"
-            + " number of concurrent calls. For calls that cannot be multiplexed, raise"
-            + " pool.maxTotal and pool.maxIdle",
+        "[{}] calls keep queueing for the healthy node {}, because {} is {}. {}",
         pool.meter().name(),
         pool.address(),
         setting,
-        limit);
+        limit,
+        remedy);
   }
 }

@@ -34,7 +34,7 @@ final class ReplicaSyncGate {
    * @throws JedisConnectionException if the node must not serve reads
    */
   void admit(NodeConnection connection, Runnable connect) {
-    connection.server().askProcessAtOnce(true);
+    connection.server().queryInHandshake(true);
     connect.run();
     String runId = connection.server().process("");
     boolean hadSynchronized =

@@ -86,7 +86,7 @@ final class RunIdGate {
   void admit(NodeConnection connection, Runnable connect) {
     MasterProcess report = usable;
     if (!isShut(report)) {
-      connection.server().askProcessAtOnce(report.judged());
+      connection.server().queryInHandshake(report.judged());
       connect.run();
       check.accept(connection);
       String runId = report.judged() ? connection.server().process("") : "";

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.client.pool;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ final class WarmUp {
    * @param pool not yet known to callers
    * @param connections 1 or more, and at most the pool's size
    */
-  static void start(NodePool pool, int connections, FailoverConfig config, DaemonThreads threads) {
+  static void start(NodePool pool, int connections, ResolvedConfig config, DaemonThreads threads) {
     WarmUp warmUp = new WarmUp(pool, connections, pool.loans().hold(config.callTimeout()));
     threads.soon(() -> warmUp.begin(config.warmTimeout(), threads));
   }

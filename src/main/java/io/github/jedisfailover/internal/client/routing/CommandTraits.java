@@ -89,15 +89,17 @@ public final class CommandTraits {
      *
      * <p>The other reads of modules stay on replicas. JSON documents keep the order of their keys.
      * Bloom filters, cuckoo filters and count-min sketches use fixed seeds and no random numbers.
-     * The lists of time series are sorted, and a t-digest stores its exact extremes. {@code VSIM}
-     * is approximate and {@code VRANDMEMBER} is random on every node.
+     * The lists of time series are sorted, and a t-digest stores its exact extremes. {@code
+     * VRANDMEMBER} is random on every node.
      */
     UNREPLICATED_READ(
         Match.NAME,
         // Redis does not replicate delivery counts and idle times.
         "XPENDING XINFO",
         // A VADD that changes an element is not replicated, and each node builds a random graph.
-        "VEMB VGETATTR VINFO VLINKS",
+        "VEMB VGETATTR VINFO VLINKS VSIM",
+        // Jedis returns these in the order of the node's hash table, and applications page them.
+        "HKEYS HVALS",
         // Each node has its own order of ties, indexing progress and settings. Only a read at the
         // master keeps a temporary index and its documents from expiring.
         "FT.*",
@@ -115,7 +117,7 @@ public final class CommandTraits {
 
     /** The read of a module's key gives the same reply each time only on one node. */
     NODE_DEPENDENT_READ(
-        Match.NAME, "FT.SUGGET FT.TAGVALS TOPK.* TDIGEST.* TS.GET TS.RANGE TS.REVRANGE"),
+        Match.NAME, "FT.SUGGET FT.TAGVALS TOPK.* TDIGEST.* TS.GET TS.RANGE TS.REVRANGE VSIM"),
 
     /** The read searches the index in its first argument. A query follows. */
     SEARCH(Match.NAME, "FT.SEARCH FT.AGGREGATE FT.HYBRID"),
@@ -185,17 +187,6 @@ public final class CommandTraits {
         """
         SETEX PSETEX MSET INCR INCRBY INCRBYFLOAT DECR DECRBY APPEND HSET HMSET HINCRBY
         HINCRBYFLOAT LPUSH RPUSH
-        """),
-
-    /**
-     * If the write changes anything, the replication stream contains it as it was sent. Valkey
-     * rewrites {@code HINCRBY} and {@code HSETNX} if fields expire.
-     */
-    REPLICATED_AS_SENT(
-        Match.CONSTANT,
-        """
-        MSET INCR INCRBY DECR DECRBY APPEND SETNX DEL HSET HMSET HDEL LPUSH RPUSH
-        LPOP RPOP LREM LTRIM SADD SREM ZADD ZINCRBY ZREM
         """),
 
     /**

@@ -11,12 +11,16 @@ import org.jspecify.annotations.NullMarked;
  * cannot be its cause, so only that read is repeated early. Any other one could occupy each node in
  * turn, and finally delay the writes.
  *
+ * <p>A replica is spare if the others suffice to acknowledge writes. A {@link ReadCost#VARIABLE}
+ * read needs no spare one, because it ends with its value and times out far more often at a replica
+ * that hangs.
+ *
  * <pre>
  *                              QUICK      VARIABLE         EXPENSIVE
  * Connecting and checks        brief      brief            brief
  * PING at a quiet replica      no         after a timeout  yes
  * The reply                    brief      socketTimeout    socketTimeout
- * After socketTimeout          any node   one replica      one replica
+ * After socketTimeout          any node   one replica      one spare replica
  * Replicas have a full pool    master     wait             wait
  * Replicas are silent          master     master           master
  *   while an own read runs     master     master           wait
@@ -89,6 +93,16 @@ public record ReadTable(ReadCost cost, int timeouts) {
   /** A read that may still occupy its node runs only once more after a socket timeout. */
   public boolean allowsRetry() {
     return !mayStillRun() || timeouts == 1;
+  }
+
+  /**
+   * Returns whether the read may occupy a further replica while it still runs at its first node.
+   *
+   * @param free the number of replicas in sync that respond, except for that node
+   * @param needed how many replicas must acknowledge a write
+   */
+  public boolean leavesEnoughReplicas(int free, int needed) {
+    return cost != ReadCost.EXPENSIVE || needed == 0 || free > needed;
   }
 
   public boolean mayStillRun() {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.subscription;
 
+import io.github.jedisfailover.internal.base.jedis.MarkerFilter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -36,11 +37,15 @@ final class PubSubReplies {
     return Optional.of(Arrays.asList(bytes("pong"), word));
   }
 
-  /** Returns whether this is a message or a confirmation. RESP3 also has unrelated pushes. */
+  /**
+   * Returns whether this is a message or a confirmation. RESP3 also has unrelated pushes, and the
+   * events of marker keys do not count.
+   */
   static boolean isEvent(Object reply) {
     if (reply instanceof List<?> parts && parts.get(0) instanceof byte[] word) {
       String type = Channels.text(word);
-      return type.endsWith("message") || type.endsWith("subscribe");
+      return type.endsWith("message") && !MarkerFilter.hidesMessage(parts)
+          || type.endsWith("subscribe");
     }
     return false;
   }

@@ -10,68 +10,41 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
- * The lease of a client that takes part in node election. It comes from the nodes or, while
- * Sentinels or voters manage the group, from them. Only the participant's thread changes it.
+ * The lease of a client that takes part in node election, while Sentinels or voters manage the
+ * group. At other times it has expired. Only the participant's thread changes it.
  */
 @NullMarked
 final class ElectionLease implements MasterLease, AutoCloseable {
-  private static final long USE_INTERVAL_MILLIS = 1_000;
-  private static final long NEVER = Long.MIN_VALUE / 4;
   private static final WritePromise UNREPORTED =
       new WritePromise(0, "the monitors that manage the group have not sent a hello message yet");
 
   private final FailoverConfig group;
   private final JedisClientConfig sentinelLogin;
-  private final Runnable onUse;
   private final MonotonicClock clock = MonotonicClock.SYSTEM;
   private List<NodeAddress> managers = List.of();
   private TopologySnapshot snapshot = TopologySnapshot.UNKNOWN;
   private volatile @Nullable VoterLease fromManagers;
-  private volatile long untilMillis = NEVER;
-  private volatile long usedAt = NEVER;
 
-  /**
-   * @param onUse is called about once a second while writes check the lease
-   */
-  ElectionLease(FailoverConfig group, JedisClientConfig sentinelLogin, Runnable onUse) {
+  ElectionLease(FailoverConfig group, JedisClientConfig sentinelLogin) {
     this.group = group;
     this.sentinelLogin = sentinelLogin;
-    this.onUse = onUse;
   }
 
   @Override
   public long leftNanos() {
-    long now = clock.millis();
-    if (now - usedAt >= USE_INTERVAL_MILLIS) {
-      usedAt = now;
-      onUse.run();
-    }
     VoterLease delegate = fromManagers;
-    return delegate != null
-        ? delegate.leftNanos()
-        : TimeUnit.MILLISECONDS.toNanos(Math.max(-1, untilMillis - now - 1));
+    return delegate == null ? -1 : delegate.leftNanos();
   }
 
   WritePromise managersPromise() {
     VoterLease delegate = fromManagers;
     return delegate == null ? UNREPORTED : delegate.promise();
-  }
-
-  Set<String> managersStreamReaders() {
-    VoterLease delegate = fromManagers;
-    return delegate == null ? Set.of() : delegate.streamReaders();
-  }
-
-  void extend(long endMillis) {
-    untilMillis = endMillis;
   }
 
   /** Hands the snapshot to the sink. No lease for the previous master is valid meanwhile. */
@@ -82,7 +55,7 @@ final class ElectionLease implements MasterLease, AutoCloseable {
   }
 
   /**
-   * @param addresses the Sentinels or voters; empty if the nodes grant the lease
+   * @param addresses the Sentinels or voters; empty if node election manages the group
    */
   void follow(List<NodeAddress> addresses) {
     if (addresses.equals(managers)) {
@@ -99,7 +72,6 @@ final class ElectionLease implements MasterLease, AutoCloseable {
       next.before(known -> {}).accept(snapshot);
     }
     VoterLease previous = fromManagers;
-    untilMillis = NEVER;
     fromManagers = next;
     managers = addresses;
     if (previous != null) {
@@ -110,6 +82,5 @@ final class ElectionLease implements MasterLease, AutoCloseable {
   @Override
   public void close() {
     follow(List.of());
-    untilMillis = NEVER;
   }
 }

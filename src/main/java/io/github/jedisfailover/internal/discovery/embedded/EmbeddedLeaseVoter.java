@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.discovery.embedded;
 
-import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -60,8 +59,17 @@ public final class EmbeddedLeaseVoter implements LeaseVoter {
         group.quorum(),
         group.peers().size() + 1,
         group.promise(),
-        !group.settings().promotesUncertain(),
-        ReadinessFields.streamReaders(group.readiness().limits()));
+        !group.settings().hasChosenCopies(),
+        group.uncounted());
+  }
+
+  @Override
+  public void requestCopies() {
+    if (address.equals(runtime.me())) {
+      runtime.requestCopies(masterName, TIMEOUT);
+    } else {
+      remote.requestCopies();
+    }
   }
 
   @Override

@@ -5,14 +5,11 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
-import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
 import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
-import io.github.jedisfailover.internal.discovery.lease.PromiseRule;
 import io.github.jedisfailover.internal.discovery.lease.RemoteVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterLease;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -25,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import redis.clients.jedis.JedisClientConfig;
@@ -82,26 +80,23 @@ public final class EmbeddedSource implements SwitchoverSource {
   }
 
   @Override
-  public Set<String> streamReaders() {
-    return runtime
-        .glimpse()
-        .flatMap(view -> view.master(group.masterName()))
-        .map(master -> ReadinessFields.streamReaders(master.readiness().limits()))
-        .orElse(Set.of());
+  public Set<NodeAddress> uncountedReplicas() {
+    return lease.uncountedReplicas();
   }
 
   @Override
   public WritePromise writePromise() {
-    return PromiseRule.ofOwnVoter(
-        runtime
-            .glimpse()
-            .flatMap(view -> view.master(group.masterName()))
-            .map(CoreView.Master::promise));
+    return lease.promise();
   }
 
   @Override
   public Optional<MonitorConfig> monitorConfig() {
     return Optional.of(settings);
+  }
+
+  @Override
+  public void requestCopiesWhile(BooleanSupplier condition) {
+    lease.requestCopiesWhile(condition);
   }
 
   @Override

@@ -8,6 +8,9 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
@@ -56,9 +59,15 @@ final class LeaseQueries {
         (int) number(fields, "quorum"),
         (int) number(fields, "num-other-sentinels") + 1,
         promise(fields),
-        fields.get("copies-when-uncertain", "").equals("wait"),
-        ReadinessFields.streamReaders(
-            ReadinessFields.split(fields.get(ReadinessFields.LIMITS, ""))));
+        number(fields, "copies-on-request") != 0,
+        uncounted(fields));
+  }
+
+  private static Set<NodeAddress> uncounted(InstanceFields fields) {
+    return Stream.of(fields.get("copies-uncounted", "").split(","))
+        .filter(address -> !address.isEmpty())
+        .map(NodeAddress::parse)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static long votedEpoch(InstanceFields fields, LastVote vote) {

@@ -16,6 +16,13 @@ public interface LeaseVoter extends AutoCloseable {
    */
   Optional<VoterStatus> ask(NodeAddress master);
 
+  /**
+   * Requests the default {@code copies}. Call it only if the monitor's status accepts that.
+   *
+   * @throws redis.clients.jedis.exceptions.JedisException if the monitor does not respond
+   */
+  void requestCopies();
+
   /** Closes the connection. The next query opens a new one. */
   void release();
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.discovery.lease;
 
 import io.github.jedisfailover.internal.base.text.ProtocolText;
+import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,46 +31,54 @@ public final class PromiseRule {
 
   private PromiseRule() {}
 
-  /**
-   * The embedded monitor's guarantee, with the obstacle worded for the client's messages.
-   *
-   * @param own empty until the monitor's view contains the group
-   */
-  public static WritePromise ofOwnVoter(Optional<WritePromise> own) {
-    WritePromise promise = own.orElse(UNREPORTED);
-    return promise.obstacle().equals(ProtocolText.COPIES_UNREPORTED)
-        ? new WritePromise(
-            promise.copies(), "most monitors have not reported their 'copies' setting yet")
-        : promise;
-  }
-
   /** Whether a reply replaces the monitor's previous one. */
   static boolean replacesPrevious(VoterStatus status) {
     return !status.promise().obstacle().equals(ProtocolText.COPIES_UNREPORTED);
   }
 
   /**
+   * Returns no {@code copies} while a monitor has none, so that a default write does not depend on
+   * them. A default that is not in force yet is no obstacle, because no operator has set it.
+   *
    * @param all the last reply of each monitor that {@link #replacesPrevious} accepted
    */
   static WritePromise of(Collection<TimedVoterStatus> all) {
-    List<WritePromise> promises = current(all).stream().map(VoterStatus::promise).toList();
-    return promises.stream()
-        .filter(p -> !p.holds())
-        .findFirst()
-        .or(() -> promises.stream().max(Comparator.comparingInt(WritePromise::copies)))
-        .orElse(UNREPORTED);
+    List<VoterStatus> voters = current(all);
+    if (voters.isEmpty()) {
+      return UNREPORTED;
+    }
+    int lowest = voters.stream().mapToInt(s -> s.promise().copies()).min().orElseThrow();
+    int highest = voters.stream().mapToInt(s -> s.promise().copies()).max().orElseThrow();
+    Optional<String> obstacle =
+        voters.stream()
+            .map(s -> s.promise().obstacle())
+            .filter(text -> !text.isEmpty())
+            .min(Comparator.naturalOrder());
+    if (obstacle.isEmpty()) {
+      return new WritePromise(highest, "");
+    }
+    boolean isSet = voters.stream().anyMatch(s -> !s.acceptsRequest() && s.promise().copies() > 0);
+    return isSet ? new WritePromise(lowest == 0 ? 0 : highest, obstacle.get()) : WritePromise.NONE;
   }
 
-  /** The addresses whose acknowledgements some monitor does not count. */
-  static Set<String> streamReaders(Collection<TimedVoterStatus> all) {
+  /**
+   * Whether each monitor can rely on acknowledgements. Beside one that cannot, such as a Redis
+   * Sentinel, the default {@code copies} would delay failovers without giving a guarantee.
+   */
+  static boolean allCanCount(Collection<TimedVoterStatus> all) {
+    return current(all).stream().allMatch(s -> s.acceptsRequest() || s.promise().copies() > 0);
+  }
+
+  /** Whether a request for the default {@code copies} can still take effect. */
+  static boolean awaitsDefault(Collection<TimedVoterStatus> all) {
+    return of(all).equals(WritePromise.NONE) && allCanCount(all);
+  }
+
+  /** The replicas whose acknowledgements some monitor does not count. */
+  static Set<NodeAddress> uncounted(Collection<TimedVoterStatus> all) {
     return current(all).stream()
-        .flatMap(status -> status.streamReaders().stream())
+        .flatMap(status -> status.uncounted().stream())
         .collect(Collectors.toUnmodifiableSet());
-  }
-
-  /** Whether some monitor may promote a replica while others still acknowledge writes. */
-  static boolean needsLease(Collection<TimedVoterStatus> all) {
-    return all.isEmpty() || !current(all).stream().allMatch(VoterStatus::waitsForReplicas);
   }
 
   /**

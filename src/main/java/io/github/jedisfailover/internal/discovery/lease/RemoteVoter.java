@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.lease;
 
 import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
@@ -31,6 +32,12 @@ public final class RemoteVoter implements LeaseVoter {
   @Override
   public Optional<VoterStatus> ask(NodeAddress master) {
     return connection.ask(open -> LeaseQueries.ask(open, masterName, master));
+  }
+
+  @Override
+  public void requestCopies() {
+    connection.ask(
+        open -> Optional.ofNullable(SentinelQueries.ask(open, masterName, "REQUEST-COPIES")));
   }
 
   @Override

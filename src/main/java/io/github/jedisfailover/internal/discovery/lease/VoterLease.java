@@ -12,6 +12,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * Maintains the master's lease by polling the monitors, which keep no record of it. Polling starts
  * when the lease is first checked, and pauses after a minute without a check. Each monitor is
  * queried by a separate thread, about four times per {@code down-after-milliseconds}. Thread-safe.
+ *
+ * <p>A client that {@linkplain #requestCopiesWhile requests the default copies} polls without a
+ * pause, so that its first write after an idle time is protected too.
  */
 @NullMarked
 public final class VoterLease implements MasterLease, AutoCloseable {
@@ -39,6 +44,19 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private static final long USE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final Backoff RETRY = new Backoff(25_000_000, 1_000_000_000);
+
+  /** The monitors forget a request after a minute. */
+  private static final long REQUEST_MILLIS = 10_000;
+
+  /** A monitor that reports no {@code copies} may have restarted, and gets the request sooner. */
+  private static final long REQUEST_AGAIN_MILLIS = 1_000;
+
+  /** The monitors rely on a raised {@code copies} after ten seconds. */
+  private static final long LONGEST_PAUSE_MILLIS = 5_000;
+
+  private static final long BEGINNING_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long BEGINNING_PAUSE_MILLIS = 100;
+
   private static final int POLLS_PER_DOWN_AFTER = 4;
 
   private final List<LeaseVoter> voters;
@@ -48,12 +66,18 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private final AtomicBoolean started = new AtomicBoolean();
   private final ClosableGate gate = new ClosableGate();
 
-  // The gate guards the next five fields.
+  // The gate guards the next nine fields.
   private final Map<LeaseVoter, TimedVoterStatus> replies = new HashMap<>();
   private final Map<LeaseVoter, TimedVoterStatus> promiseReplies = new HashMap<>();
   private TopologySnapshot newest = TopologySnapshot.UNKNOWN;
   private @Nullable NodeAddress master; // null while there is none or the sink is switching
   private long switches;
+  private final Set<LeaseVoter> tried = new HashSet<>();
+  private boolean allCanCount;
+  private long beganAt = LeaseRule.NEVER; // The first reply since this client needs copies.
+  private boolean beginning;
+
+  private volatile BooleanSupplier needsCopies = () -> false;
 
   /** The monitors whose current reply has no {@code copies}. */
   private final Set<LeaseVoter> withoutCopies = ConcurrentHashMap.newKeySet();
@@ -62,8 +86,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private volatile long usedAt = LeaseRule.NEVER;
   private volatile long until = LeaseRule.NEVER;
   private volatile WritePromise promise = PromiseRule.UNREPORTED;
-  private volatile boolean neededForReplicated = true;
-  private volatile Set<String> streamReaders = Set.of();
+  private volatile Set<NodeAddress> uncounted = Set.of();
 
   /**
    * Starts no thread and opens no connection.
@@ -91,32 +114,36 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     return until - now;
   }
 
-  @Override
-  public boolean isNeededForReplicatedWrites() {
-    return neededForReplicated;
-  }
-
   /**
    * The guarantee that the monitors reported last. It is refreshed only while {@link #leftNanos} is
-   * being called. It is {@link WritePromise#NONE} only if all monitors report that, because {@code
-   * copies} is set on one monitor after the other.
+   * being called. For a client that requests no {@code copies}, it is {@link WritePromise#NONE}
+   * only if all monitors report that, because {@code copies} is set on one monitor after the other.
    */
   public WritePromise promise() {
     WritePromise current = promise;
     boolean incomplete =
         current.copies() == 0
             && current.equals(WritePromise.NONE)
-            && withoutCopies.size() < voters.size();
+            && withoutCopies.size() < voters.size()
+            && !needsCopies.getAsBoolean();
     return incomplete ? PromiseRule.INCOMPLETE : current;
   }
 
-  /** The stream readers that the monitors reported together with the {@link #promise}. */
-  public Set<String> streamReaders() {
-    return streamReaders;
+  /** The replicas that do not count for the {@link #promise}. */
+  public Set<NodeAddress> uncountedReplicas() {
+    return uncounted;
+  }
+
+  /** Requests the default {@code copies} from the monitors whenever the condition holds. */
+  public void requestCopiesWhile(BooleanSupplier condition) {
+    needsCopies = condition;
+    if (condition.getAsBoolean()) {
+      use(now());
+    }
   }
 
   private void use(long now) {
-    boolean idle = !isUsed(now);
+    boolean idle = now - usedAt >= IDLE_NANOS;
     usedAt = now;
     if (started.compareAndSet(false, true)) {
       try {
@@ -134,7 +161,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   }
 
   private boolean isUsed(long now) {
-    return now - usedAt < IDLE_NANOS;
+    return now - usedAt < IDLE_NANOS || needsCopies.getAsBoolean();
   }
 
   /**
@@ -194,13 +221,20 @@ public final class VoterLease implements MasterLease, AutoCloseable {
 
   private void poll(LeaseVoter voter) {
     int misses = 0;
+    long requestedAt = LeaseRule.NEVER;
     try {
       Optional<Target> target = awaitTarget(voter);
       while (target.isPresent()) {
         long downAfter = ask(voter, target.get().master());
         misses = until > now() ? 0 : misses + 1;
         long switchCount = target.get().switchCount();
-        gate.await(() -> switches != switchCount, pauseMillis(downAfter, misses));
+        boolean possible = gate.call(() -> allCanCount);
+        if (possible && needsCopies.getAsBoolean()) {
+          requestedAt = requestCopies(voter, requestedAt);
+        }
+        gate.await(
+            () -> switches != switchCount || allCanCount != possible,
+            Math.min(longestPauseMillis(), pauseMillis(downAfter, misses)));
         target = awaitTarget(voter);
       }
     } catch (InterruptedException e) {
@@ -208,6 +242,31 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     } finally {
       voter.release();
     }
+  }
+
+  private long longestPauseMillis() {
+    if (gate.call(() -> beginning)) {
+      return BEGINNING_PAUSE_MILLIS;
+    }
+    return needsCopies.getAsBoolean() ? LONGEST_PAUSE_MILLIS : Long.MAX_VALUE;
+  }
+
+  /** Sends the request if it is due, and returns when it was last sent. */
+  private long requestCopies(LeaseVoter voter, long requestedAt) {
+    TimedVoterStatus reply = gate.call(() -> replies.get(voter));
+    if (reply == null || !reply.status().acceptsRequest()) {
+      return requestedAt;
+    }
+    long interval = reply.status().promise().copies() > 0 ? REQUEST_MILLIS : REQUEST_AGAIN_MILLIS;
+    if (reply.answeredAt() - requestedAt < TimeUnit.MILLISECONDS.toNanos(interval)) {
+      return requestedAt;
+    }
+    try {
+      voter.requestCopies();
+    } catch (JedisException e) {
+      log.debug("[{}] cannot request 'copies' from a monitor: {}", threads.owner(), e.toString());
+    }
+    return reply.answeredAt();
   }
 
   /** Blocks until there is a master and the lease is in use. Returns empty once closed. */
@@ -236,6 +295,12 @@ public final class VoterLease implements MasterLease, AutoCloseable {
           threads.owner(),
           String.valueOf(e.getMessage()));
     }
+    gate.change(
+        () -> {
+          tried.add(voter);
+          updatePromise();
+          allCanCount = tried.size() == voters.size() && PromiseRule.allCanCount(replies.values());
+        });
     if (noCopies) {
       withoutCopies.add(voter);
     } else {
@@ -249,11 +314,33 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     replies.put(voter, TimedVoterStatus.after(replies.get(voter), status, askedAt, answeredAt));
     if (PromiseRule.replacesPrevious(status)) {
       promiseReplies.put(voter, replies.get(voter));
-      neededForReplicated = PromiseRule.needsLease(promiseReplies.values());
-      streamReaders = PromiseRule.streamReaders(promiseReplies.values());
-      promise = PromiseRule.of(promiseReplies.values());
     }
+    updatePromise();
     updateLease();
+  }
+
+  /**
+   * Until the monitors have applied a first request, they may promote any replica. A write then
+   * waits for all that are in sync, but only for a short time, because the request may fail.
+   */
+  private void updatePromise() {
+    long now = now();
+    if (!needsCopies.getAsBoolean() || promiseReplies.isEmpty()) {
+      beganAt = LeaseRule.NEVER;
+    } else if (beganAt == LeaseRule.NEVER) {
+      beganAt = now;
+    }
+    uncounted = PromiseRule.uncounted(promiseReplies.values());
+    long inSync =
+        newest.replicas().stream()
+            .filter(replica -> replica.fitForReads() && !uncounted.contains(replica.address()))
+            .count();
+    beginning =
+        now - beganAt < BEGINNING_NANOS
+            && inSync >= 2
+            && PromiseRule.awaitsDefault(promiseReplies.values());
+    promise =
+        beginning ? new WritePromise((int) inSync, "") : PromiseRule.of(promiseReplies.values());
   }
 
   /**

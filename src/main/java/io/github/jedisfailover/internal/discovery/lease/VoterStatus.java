@@ -21,8 +21,8 @@ import org.jspecify.annotations.NullMarked;
  * @param quorum how many monitors must mark the master as down
  * @param voters how many monitors it knows, including itself
  * @param promise its guarantee for writes that replicas have acknowledged; a Sentinel gives none
- * @param waitsForReplicas whether it promotes only after it has detached enough replicas
- * @param streamReaders the addresses whose acknowledgements it does not count
+ * @param acceptsRequest whether it applies the default {@code copies} when a client requests it
+ * @param uncounted the replicas whose acknowledgements must not count
  */
 @NullMarked
 public record VoterStatus(
@@ -36,8 +36,8 @@ public record VoterStatus(
     int quorum,
     int voters,
     WritePromise promise,
-    boolean waitsForReplicas,
-    Set<String> streamReaders) {
+    boolean acceptsRequest,
+    Set<NodeAddress> uncounted) {
   /** The monitor started without state. It may have elected a master that it no longer knows. */
   public static final long VOTE_UNKNOWN = -1;
 
@@ -63,8 +63,8 @@ public record VoterStatus(
         quorum,
         voters,
         promise,
-        waitsForReplicas,
-        streamReaders);
+        acceptsRequest,
+        uncounted);
   }
 
   /**

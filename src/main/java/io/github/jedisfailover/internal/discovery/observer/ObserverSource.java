@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -134,6 +135,11 @@ public final class ObserverSource implements SwitchoverSource {
   }
 
   @Override
+  public void requestCopiesWhile(BooleanSupplier condition) {
+    lease.requestCopiesWhile(condition);
+  }
+
+  @Override
   public MasterLease lease() {
     return lease;
   }
@@ -144,8 +150,8 @@ public final class ObserverSource implements SwitchoverSource {
   }
 
   @Override
-  public Set<String> streamReaders() {
-    return lease.streamReaders();
+  public Set<NodeAddress> uncountedReplicas() {
+    return lease.uncountedReplicas();
   }
 
   @Override

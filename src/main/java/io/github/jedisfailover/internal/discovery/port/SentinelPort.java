@@ -1,7 +1,5 @@
 package io.github.jedisfailover.internal.discovery.port;
 
-import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -10,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
@@ -49,7 +48,7 @@ public final class SentinelPort implements AutoCloseable {
   private static final String LOOPBACK =
       "The Sentinel port cannot report the master %s to clients on other hosts, because that is a loopback address. Set 'nodes' to addresses that those clients can reach";
 
-  private final Supplier<FailoverConfig> group;
+  private final Supplier<ResolvedConfig> group;
   private final MonitorConfig config;
   private final BuiltInSource source;
   private final DaemonThreads threads;
@@ -61,7 +60,7 @@ public final class SentinelPort implements AutoCloseable {
   private final WarnPace loopbackWarnings = new WarnPace();
 
   private SentinelPort(
-      Supplier<FailoverConfig> group,
+      Supplier<ResolvedConfig> group,
       MonitorConfig config,
       BuiltInSource source,
       ListenerSetup setup) {
@@ -79,13 +78,13 @@ public final class SentinelPort implements AutoCloseable {
                 new MasterProbe(
                     master,
                     process,
-                    MonitorConfigs.login(group.get(), config),
+                    MonitorConfigs.login(group.get().group(), config),
                     settings.commandName("INFO"),
                     source::admit),
             this::mayWrite);
     hidden =
         new HiddenReplicas(
-            () -> MonitorConfigs.login(group.get(), config), settings.commandName("INFO"));
+            () -> MonitorConfigs.login(group.get().group(), config), settings.commandName("INFO"));
     peerLookups =
         config.sentinelPortPeers().stream()
             .filter(peer -> !peer.equals(setup.address()))
@@ -108,7 +107,7 @@ public final class SentinelPort implements AutoCloseable {
    * @throws IllegalStateException if the address or the ACL users cannot be used
    */
   public static SentinelPort open(
-      Supplier<FailoverConfig> group, MonitorConfig config, BuiltInSource source) {
+      Supplier<ResolvedConfig> group, MonitorConfig config, BuiltInSource source) {
     NodeAddress address = config.sentinelPort().orElseThrow();
     ListenerConfig listener = config.listener();
     ListenerAccess access = ListenerAccess.of(listener, MonotonicClock.SYSTEM);
@@ -134,8 +133,7 @@ public final class SentinelPort implements AutoCloseable {
 
   /** An unfinished first election holds the master too, but has found no fault with it. */
   private boolean mayWrite(NodeAddress master) {
-    return (!source.masterProcess().held() || Readiness.UNCONFIRMED.equals(source.trouble(master)))
-        && (group.get().durability() != Durability.FENCED || source.lease().leftNanos() > 0);
+    return !source.masterProcess().held() || Readiness.UNCONFIRMED.equals(source.trouble(master));
   }
 
   private static String bindProblem(String address, IOException cause) {
@@ -215,7 +213,7 @@ public final class SentinelPort implements AutoCloseable {
   }
 
   private PortState shown(PortState state, boolean remote) {
-    return state.withAddresses(node -> ReportedAddresses.of(node, group.get(), remote));
+    return state.withAddresses(node -> ReportedAddresses.of(node, group.get().group(), remote));
   }
 
   private Readiness readiness(Purpose purpose) {
@@ -261,7 +259,8 @@ public final class SentinelPort implements AutoCloseable {
               .toList();
       Set<NodeAddress> unlisted =
           hidden.addresses().stream()
-              .flatMap(node -> ReportedAddresses.of(node, group.get(), caller.remote()).stream())
+              .flatMap(
+                  node -> ReportedAddresses.of(node, group.get().group(), caller.remote()).stream())
               .collect(Collectors.toSet());
       return views.of(shown, caller.observer(), peers, unlisted, readiness(purpose));
     }

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.discovery.single;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -51,7 +51,7 @@ public final class SingleServerSource implements SwitchoverSource {
   private boolean startupWaits; // A master in a snapshot ends that wait, even if it is unreachable.
 
   /** Opens no connection. */
-  public SingleServerSource(FailoverConfig group) {
+  public SingleServerSource(ResolvedConfig group) {
     node = group.nodes().get(0);
     threads = new DaemonThreads(group.clientName());
     survey = new ServerSurvey(group.clientConfig());

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
@@ -29,6 +28,9 @@ import redis.clients.jedis.JedisClientConfig;
 @NullMarked
 public final class StartupChecks implements AutoCloseable {
   private static final long PERIOD_MILLIS = 1_000;
+
+  private static final String MISSING_USER =
+      "Another node accepts the login. Redis does not replicate users, so create the user on every node with the same password and rules, including ACL SETUSER <user> +info";
 
   private final FailoverConfig config;
   private final RemoteMonitors remote;
@@ -59,11 +61,6 @@ public final class StartupChecks implements AutoCloseable {
   private static ServerCheck check(
       JedisClientConfig login, String name, BiPredicate<Throwable, JedisClientConfig> permanent) {
     return new ServerCheck(login, name, failure -> permanent.test(failure, login));
-  }
-
-  /** Whether the client uses TLS and the node does not. */
-  public static boolean lacksTls(NodeAddress node, JedisClientConfig login) {
-    return TlsProbe.serverLacksTls(node, login);
   }
 
   /** Starts the checks, which run until this object is closed. */
@@ -111,7 +108,10 @@ public final class StartupChecks implements AutoCloseable {
             .filter(node -> login && nodeCheck.isSentinel(node))
             .findFirst()
             .map(SentinelAsNode::describe)
-            .orElse(refusal);
+            .orElse(
+                login && diagnosis().lacksUserOnSomeNodes()
+                    ? refusal + ". " + MISSING_USER
+                    : refusal);
   }
 
   /** Returns one of these nodes that rejects the nodes' login because it is a Sentinel. */

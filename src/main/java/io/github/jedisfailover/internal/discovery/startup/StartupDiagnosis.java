@@ -57,6 +57,16 @@ public final class StartupDiagnosis {
     return count(nodes, State.MASTER) + count(nodes, State.OTHER) > 0;
   }
 
+  /** Whether one node accepts the client's credentials, and another one rejects them. */
+  boolean lacksUserOnSomeNodes() {
+    return hasUsableNode() && mayAcceptPasswordLater(nodes);
+  }
+
+  /** Whether only one node has answered, and is a master. */
+  public boolean hasLoneMaster() {
+    return count(nodes, State.MASTER) == 1 && count(nodes, State.UNREACHABLE) == nodes.size() - 1;
+  }
+
   /** The cause and the next step if the reachable nodes reject the client; otherwise empty. */
   public String rejectedLogin() {
     return Stream.concat(

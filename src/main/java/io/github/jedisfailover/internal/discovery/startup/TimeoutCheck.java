@@ -1,19 +1,16 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
-import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
-import io.github.jedisfailover.internal.discovery.startup.TimeoutConflicts.Detection;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +20,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Reads the timeouts of the monitors once, and logs their {@link TimeoutConflicts} with the
+ * Reads the timeouts of the Sentinels once, and logs their {@link TimeoutConflicts} with the
  * client's settings. A value that cannot be read causes no warning.
  */
 @NullMarked
@@ -32,17 +29,12 @@ public final class TimeoutCheck implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 5_000;
   private static final long POLL_MILLIS = 500;
 
-  private final FailoverConfig config;
-  private final boolean retriesWrites;
-  private final Optional<MonitorConfig> ownMonitor;
+  private final ResolvedConfig config;
   private final RemoteMonitors monitors;
   private final BriefTalks toMonitors;
 
-  public TimeoutCheck(FailoverConfig config, boolean retriesWrites, BuiltInSource source) {
-    this.retriesWrites = retriesWrites;
+  public TimeoutCheck(ResolvedConfig config, BuiltInSource source) {
     this.config = config;
-    // The times of a client that may not lead never apply.
-    ownMonitor = source.monitorConfig().filter(MonitorConfig::mayLead);
     monitors = source.monitors();
     toMonitors =
         new BriefTalks(
@@ -52,9 +44,7 @@ public final class TimeoutCheck implements AutoCloseable {
 
   /** Runs the check in the background as soon as a master is known. */
   public void start(DaemonThreads threads, Supplier<Optional<NodeAddress>> master) {
-    boolean hasRemoteMonitors = !monitors.addresses().isEmpty();
-    boolean checksScripts = retriesWrites && (ownMonitor.isPresent() || hasRemoteMonitors);
-    if (checksScripts || hasRemoteMonitors && !monitors.embedded()) {
+    if (!monitors.addresses().isEmpty() && !monitors.embedded()) {
       threads.startSoon("timeout-check", () -> awaitMaster(master).ifPresent(known -> run()));
     }
   }
@@ -68,37 +58,19 @@ public final class TimeoutCheck implements AutoCloseable {
   }
 
   private void run() {
-    Optional<Detection> detection = ownMonitor.map(TimeoutCheck::detection).or(this::checkMonitors);
-    if (retriesWrites) {
-      detection.flatMap(TimeoutConflicts::ofRetriedScripts).ifPresent(this::warn);
-    }
-    log.debug("[{}] compared the timeouts", config.clientName());
-  }
-
-  private static Detection detection(MonitorConfig monitor) {
-    return Detection.ofMonitor(
-        monitor.downAfter().toMillis(), monitor.hungAfter().orElse(Duration.ZERO).toMillis());
-  }
-
-  /** The library's own monitors replace a crashed master without waiting for that time. */
-  private Optional<Detection> checkMonitors() {
     List<Report> reports = new ArrayList<>();
     for (NodeAddress monitor : monitors.addresses()) {
       ask(monitor).ifPresent(reports::add);
     }
-    Optional<Detection> detection =
-        Detection.ofQuorum(
-            monitors.embedded()
-                ? "the monitors' downAfter"
-                : "the Sentinels' down-after-milliseconds",
-            reports.stream().map(Report::downAfterMillis).toList(),
-            reports.stream().mapToInt(Report::quorum).min().orElse(0));
-    if (!monitors.embedded() && reports.stream().noneMatch(Report::isFromLibrary)) {
-      detection
-          .flatMap(slow -> TimeoutConflicts.ofSentinels(slow, config.callTimeout().toMillis()))
+    // The library's own monitors replace a crashed master without waiting for that time.
+    if (reports.stream().noneMatch(Report::isFromLibrary)) {
+      TimeoutConflicts.ofSentinels(
+              reports.stream().map(Report::downAfterMillis).toList(),
+              reports.stream().mapToInt(Report::quorum).min().orElse(0),
+              config.callTimeout().toMillis())
           .ifPresent(this::warn);
     }
-    return detection;
+    log.debug("[{}] compared the timeouts", config.clientName());
   }
 
   private record Report(long downAfterMillis, int quorum, boolean isFromLibrary) {}

@@ -103,8 +103,7 @@ public final class StaticSource implements BuiltInSource {
 
   /** The application's mapper and credentials take part: a node for which they fail is silent. */
   private Optional<NodeWord> said(NodeAddress node) {
-    boolean alone = gate.call(board::nodes).size() == 1;
-    Optional<NodeWord> word = orders.ask(node, alone, reason -> failures.put(node, reason));
+    Optional<NodeWord> word = orders.ask(node, reason -> failures.put(node, reason));
     word.ifPresent(w -> failures.remove(node));
     if (SentinelAsNode.KIND.equals(failures.get(node)) && !warnedOfSentinel.getAndSet(true)) {
       log.warn("[{}] {}", threads.owner(), SentinelAsNode.describe(node));

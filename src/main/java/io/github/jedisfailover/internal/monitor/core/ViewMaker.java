@@ -3,24 +3,26 @@ package io.github.jedisfailover.internal.monitor.core;
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
-import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
+import io.github.jedisfailover.internal.monitor.core.durability.DefaultCopiesRule;
 import io.github.jedisfailover.internal.monitor.core.failover.ReadinessRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
-import io.github.jedisfailover.internal.monitor.core.safety.ReplicaRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies the state into the read model behind the served commands. */
 final class ViewMaker {
@@ -69,9 +71,20 @@ final class ViewMaker {
         readiness.of(g),
         List.copyOf(g.strangers.keySet()),
         copies(g),
-        g.settings.copies() == 0 ? "" : SyncReplicaJoinRule.obstacle(g),
+        g.settings.copies() == 0 ? "" : DefaultCopiesRule.obstacle(g),
         !s.remembers,
-        g.published.avoided().get(g.currentMaster()) == AvoidReason.DIVERGED_MASTER);
+        g.published.avoided().get(g.currentMaster()) == AvoidReason.DIVERGED_MASTER,
+        uncounted(g));
+  }
+
+  /**
+   * Observers know a replica by the address that is shown, and local clients by the watched one.
+   */
+  private Set<NodeAddress> uncounted(Group g) {
+    return g.replicas.values().stream()
+        .filter(r -> DefaultCopiesRule.isUncounted(g, r))
+        .flatMap(r -> Stream.of(r.address(), s.names.shown(r.address())))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static SyncReplicaReport copies(Group g) {
@@ -97,8 +110,6 @@ final class ViewMaker {
         known ? info.offset() : 0,
         !known || info.announced(),
         SnapshotRule.serves(g, r.address()),
-        !ReplicaRule.whyLeftAlone(s, g, r).isEmpty(),
-        g.term().decision().detach().contains(r.address()),
         Optional.ofNullable(g.published.avoided().get(r.address()))
             .map(AvoidReason::word)
             .orElse("no"));

@@ -19,7 +19,8 @@
  *       ({@code Commits}).
  *   <li>{@code LeaderLinks} lets a node join only after a commit on the others, and {@code
  *       MembershipRule} changes the members in two commits.
- *   <li>{@code LeasePoll} gets the lease for fenced writes from the registers, without the leader.
+ *   <li>{@code AcknowledgerRule} derives from the record which replicas must have a write. Clients
+ *       of 0.10.0 read a lease from the registers instead, which the leader awaits.
  * </ol>
  *
  * <p>Scripts can block so many nodes that no leader is elected. {@code LeaderlessKills} ends them.

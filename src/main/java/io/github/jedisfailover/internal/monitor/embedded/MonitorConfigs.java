@@ -26,8 +26,10 @@ public final class MonitorConfigs {
         .with(MasterOption.REBOOT_DOWN_AFTER, config.masterRebootDownAfterPeriod().toMillis())
         .with(MasterOption.REBOOT_PERIOD_CHOSEN, config.hasMasterRebootDownAfterPeriod() ? 1 : 0)
         .with(MasterOption.COPIES, config.copies())
+        .with(MasterOption.COPIES_CHOSEN, config.hasCopies() ? 1 : 0)
         .with(
             MasterOption.PROMOTE_UNCERTAIN, config.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)
+        .with(MasterOption.STRICT, config.whenUncertain() == WhenUncertain.STRICT ? 1 : 0)
         .with(MasterOption.RESTART_GRACE, config.restartGrace().toMillis())
         .with(
             MasterOption.UNREACHABLE_AFTER,

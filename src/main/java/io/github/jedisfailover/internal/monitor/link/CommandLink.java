@@ -111,7 +111,7 @@ final class CommandLink implements Link, Runnable {
   private boolean talk() throws InterruptedException {
     Connection connection;
     try {
-      connection = socket.connect();
+      connection = socket.connect(busy -> core.accept(new CoreInput.Pong(target, busy)));
     } catch (JedisException e) {
       down(e, true);
       return false;
@@ -168,9 +168,6 @@ final class CommandLink implements Link, Runnable {
     } catch (JedisDataException e) {
       String what = action.getClass().getSimpleName();
       log.debug("[{}] {} refused by {}: {}", owner, what, target.address(), e.getMessage());
-      if (ServerError.of(e) == ServerError.BUSY) {
-        core.accept(new CoreInput.Pong(target, e.getMessage()));
-      }
     }
   }
 

@@ -5,7 +5,6 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.base.tls.TlsRefusalException;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -70,7 +69,7 @@ final class ElectionLink {
     Connection connection = null;
     boolean answered = false;
     try {
-      connection = socket.connect();
+      connection = socket.connect(this::reportBusy);
       for (Optional<ElectionAction> next = take(); next.isPresent(); next = take()) {
         carryOut(connection, next.get());
         answered = true;
@@ -120,7 +119,6 @@ final class ElectionLink {
         throw e; // The server may close the connection, which alone would not show the cause.
       }
       replies.addAll(connection.getMany(send.commands().size() - 1));
-      reportIfBusy(replies.get(0));
       participant.accept(
           new ElectionInput.Replies(link, replies.stream().map(ElectionLink::plain).toList()));
     } else if (action instanceof ElectionAction.Execute execute) {
@@ -153,17 +151,12 @@ final class ElectionLink {
       }
     } catch (JedisDataException e) {
       log.debug("[{}] {} rejects {}: {}", owner, socket, action, Connections.reason(e));
-      reportIfBusy(e);
     }
   }
 
   /** During a script, a PING can wait for seconds behind each earlier request. */
-  private void reportIfBusy(@Nullable Object reply) {
-    if (reply instanceof JedisDataException e && ServerError.of(e) == ServerError.BUSY) {
-      dialogues
-          .keySet()
-          .forEach(node -> feed(new CoreInput.Pong(node, String.valueOf(e.getMessage()))));
-    }
+  private void reportBusy(String reply) {
+    dialogues.keySet().forEach(node -> feed(new CoreInput.Pong(node, reply)));
   }
 
   private void feed(CoreInput input) {

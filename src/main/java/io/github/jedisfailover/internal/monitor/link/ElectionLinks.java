@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.HandshakeProbes;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -48,6 +49,7 @@ public final class ElectionLinks implements AutoCloseable {
   /** One permit for each thread that runs or is starting, and that no link needs. */
   private final Semaphore spareThreads = new Semaphore(0);
 
+  private volatile ElectionAction.Ask asked = new ElectionAction.Ask(CopiesWish.NONE, false);
   private volatile boolean closed;
 
   /**
@@ -92,6 +94,9 @@ public final class ElectionLinks implements AutoCloseable {
       links.remove(close.link());
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
       subscribe(subscribe.nodes());
+    } else if (action instanceof ElectionAction.Ask ask && !ask.equals(asked)) {
+      asked = ask;
+      subscriptions.values().forEach(ElectionSubscription::reconnect);
     } else if (action instanceof ElectionAction.Resubscribe again) {
       Optional.ofNullable(subscriptions.get(again.node()))
           .ifPresent(ElectionSubscription::reconnect);
@@ -193,7 +198,14 @@ public final class ElectionLinks implements AutoCloseable {
       if (!subscriptions.containsKey(node)) {
         ElectionSubscription subscription =
             new ElectionSubscription(
-                threads.owner(), node, socket(node), access, channels, keepAlive, participant);
+                threads.owner(),
+                node,
+                socket(node),
+                access,
+                channels,
+                () -> asked,
+                keepAlive,
+                participant);
         try {
           subscriptions.put(node, subscription);
           threads.startSoon("link-" + node + "-sub", subscription);

@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.connection.SubscriptionLoop;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -11,6 +13,8 @@ import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -20,6 +24,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Receives the leader's heartbeats and the Sentinels' hello messages from one node. */
 @NullMarked
 final class ElectionSubscription extends SubscriptionLoop {
+  private static final Log log = Log.of(ElectionSubscription.class);
+
   private static final long RETRY_MILLIS = Heartbeat.PERIOD_MILLIS;
   private static final long RECENT_MILLIS = 2 * Heartbeat.PERIOD_MILLIS;
 
@@ -27,6 +33,7 @@ final class ElectionSubscription extends SubscriptionLoop {
   private final NodeAddress node;
   private final LinkAccess access;
   private final List<String> channels;
+  private final Supplier<ElectionAction.Ask> asked;
   private final boolean keepAlive;
   private final Consumer<ElectionInput> participant;
   private boolean subscribed;
@@ -38,12 +45,14 @@ final class ElectionSubscription extends SubscriptionLoop {
       LinkSocket socket,
       LinkAccess access,
       List<String> channels,
+      Supplier<ElectionAction.Ask> asked,
       boolean keepAlive,
       Consumer<ElectionInput> participant) {
     super(owner, socket);
     this.node = node;
     this.access = access;
     this.channels = channels;
+    this.asked = asked;
     this.participant = participant;
     this.keepAlive = keepAlive;
   }
@@ -52,14 +61,47 @@ final class ElectionSubscription extends SubscriptionLoop {
   protected void subscribe(Connection connection) {
     subscribed = false;
     heardAt = clock.millis() - RECENT_MILLIS;
+    ElectionAction.Ask ask = asked.get();
     if (channels.isEmpty()) {
+      askIfPermitted(connection, ask);
       // A leader counts the plain subscribers as its possible successors.
       connection.sendCommand(access.command(Command.PSUBSCRIBE, ""), ElectionChannels.HEARTBEAT);
       return;
     }
-    connection.sendCommand(access.command(Command.SUBSCRIBE, ""), channels.toArray(String[]::new));
+    connection.sendCommand(
+        access.command(Command.SUBSCRIBE, ""),
+        Stream.concat(channels.stream(), ElectionChannels.of(ask.wish()).stream())
+            .toArray(String[]::new));
     // A plain subscriber of this channel would count as a Sentinel.
     connection.sendCommand(access.command(Command.PSUBSCRIBE, ""), HelloCodec.CHANNEL);
+  }
+
+  /** The user of a client that never leads needs no permission but that for the heartbeats. */
+  private void askIfPermitted(Connection connection, ElectionAction.Ask ask) {
+    if (ask.wish().least() == 0) {
+      return;
+    }
+    connection.sendCommand(
+        access.command(Command.CLIENT, ""), "SETNAME", ElectionChannels.name(ask.wish()));
+    ignoreDenial(connection);
+    if (!ask.byName()) {
+      connection.sendCommand(
+          access.command(Command.SUBSCRIBE, ""),
+          ElectionChannels.of(ask.wish()).toArray(String[]::new));
+      ignoreDenial(connection);
+    }
+  }
+
+  private void ignoreDenial(Connection connection) {
+    try {
+      connection.getOne();
+    } catch (JedisDataException denied) {
+      log.debug(
+          "[{}] Cannot ask for 'copies' on {}: {}",
+          owner,
+          node,
+          String.valueOf(denied.getMessage()));
+    }
   }
 
   @Override

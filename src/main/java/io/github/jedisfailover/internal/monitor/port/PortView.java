@@ -31,7 +31,7 @@ public final class PortView {
   public PortView(String id, MasterSettings settings) {
     this.id = id;
     // A client with "sentinels" must not expect a guarantee for replicated writes from the port.
-    this.settings = settings.with(MasterOption.COPIES, 0);
+    this.settings = settings.with(MasterOption.COPIES, 0).with(MasterOption.COPIES_CHOSEN, 1);
   }
 
   /**
@@ -88,7 +88,8 @@ public final class PortView {
         SyncReplicaReport.NONE,
         "",
         false,
-        false);
+        false,
+        Set.of());
   }
 
   /** Most clients read from every replica that is not down, even from one that has no data. */
@@ -105,8 +106,6 @@ public final class PortView {
         0,
         observer || !hidden.contains(node.address()),
         node.fitForReads(),
-        false,
-        false,
         "");
   }
 

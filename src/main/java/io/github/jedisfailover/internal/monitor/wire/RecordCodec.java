@@ -21,11 +21,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Encodes and decodes the reply to {@code SENTINEL DOUBTS}, which consists of pairs of a value and
- * its label.
- *
- * <p>Readers skip unknown labels. Earlier versions know {@code elected}, and do not overwrite a
- * node that is {@code foreign} or that the master is {@code lacking}. This version writes those two
- * for them and ignores them itself, because no monitor has a veto.
+ * its label. Readers skip unknown labels.
  */
 @NullMarked
 public final class RecordCodec {
@@ -46,8 +42,6 @@ public final class RecordCodec {
     List<String> words = new ArrayList<>();
     add(words, record.runId(), "elected");
     for (CoreView.Replica replica : group.replicas()) {
-      add(words, replica.foreign() ? replica.instance().runId() : "", "foreign");
-      add(words, replica.ahead() ? replica.instance().runId() : "", "lacking");
       if (replica.verdict().equals(DIVERGED)) {
         addDiverged(words, replica.instance().address());
       }

@@ -49,8 +49,7 @@ final class ElectionSwitchover {
             Exit.REFUSED,
             "Fewer than three nodes are left, because another server has taken a member's address. Run status.");
       }
-      try (RedisFailoverClient client =
-          RedisFailoverClient.builder().settings(settings).clientName("cli").build()) {
+      try (RedisFailoverClient client = GapProbe.client(settings).build()) {
         AtomicReference<GapProbe.Gap> gap = new AtomicReference<>();
         ExitDelay.during(
             terminal,

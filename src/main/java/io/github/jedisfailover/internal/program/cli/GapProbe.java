@@ -4,6 +4,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,11 @@ final class GapProbe implements AutoCloseable {
 
   private GapProbe(RedisFailoverClient client) {
     this.client = client;
+  }
+
+  /** Returns a builder for the probe's client, which must not store a marker key. */
+  static RedisFailoverClient.Builder client(Map<String, String> settings) {
+    return RedisFailoverClient.builder().settings(settings).clientName("cli").retryWrites(false);
   }
 
   /** Begins when the first write is through, or refused. */

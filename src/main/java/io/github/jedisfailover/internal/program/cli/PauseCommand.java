@@ -38,8 +38,9 @@ abstract class PauseCommand implements Callable<Integer> {
         "Stops automatic failovers of a group with node election, until resume.",
         "The leader still attaches nodes and follows a manual promotion. switchover and settle"
             + " still work.",
-        "A master that restarts with its append-only file keeps its role, even if the file is"
-            + " outdated. With copies, a restart of the master blocks writes until resume."
+        "A master that restarts with its data may lack acknowledged writes, so a replica replaces"
+            + " it. In a group without copies, it keeps its role, even if its append-only file is"
+            + " outdated."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Examples:", "  jedis-failover pause --nodes 10.0.0.1:6379"})
@@ -106,9 +107,9 @@ abstract class PauseCommand implements Callable<Integer> {
 
   private void warnOfRestart() {
     String warning =
-        "Warning: With copies, a restart of the master blocks writes until you run resume."
-            + " Run a switchover before you restart the master. If it has already restarted,"
-            + " resume before you restart a replica.";
+        "Warning: Run a switchover before you restart the master. Otherwise a replica replaces it"
+            + " when it returns with its data. If it returns without them, or whenUncertain is"
+            + " strict, writes block until you run resume. Then resume before you restart a replica.";
     cli.terminal().err().println(Wrapped.text(warning, "", "  "));
     cli.terminal().err().flush();
   }

@@ -93,7 +93,7 @@ final class PromoteCommand implements Callable<Integer> {
         terminal.out().println(terminal.doubtful(Wrapped.text(text, "! ", "  ")));
         terminal.out().flush();
       }
-      if (before.activeElection().isPresent() && !json) {
+      if (before.activeElection().flatMap(ElectionFacts::stored).isPresent() && !json) {
         String text =
             "These nodes use node election, and their record still names the former master. Unless status shows the new one, run: "
                 + before.settle().mention(next);
@@ -175,9 +175,7 @@ final class PromoteCommand implements Callable<Integer> {
 
   private static RedisFailoverClient client(
       DeploymentAccess target, Facts facts, boolean masterLives) {
-    return RedisFailoverClient.builder()
-        .settings(target.settings())
-        .clientName("cli")
+    return GapProbe.client(target.settings())
         .nodes(known(facts).toArray(NodeAddress[]::new))
         .staticNodes()
         .startTimeout(masterLives ? Duration.ofSeconds(10) : Duration.ZERO)

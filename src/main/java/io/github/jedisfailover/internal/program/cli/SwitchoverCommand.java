@@ -117,10 +117,7 @@ final class SwitchoverCommand implements Callable<Integer> {
 
   private static RedisFailoverClient client(DeploymentAccess target) {
     RedisFailoverClient.Builder builder =
-        RedisFailoverClient.builder()
-            .settings(target.settings())
-            .clientName("cli")
-            .sentinels(target.monitors().toArray(NodeAddress[]::new));
+        GapProbe.client(target.settings()).sentinels(target.monitors().toArray(NodeAddress[]::new));
     if (!target.nodes().isEmpty()) {
       builder.nodes(target.nodes().toArray(NodeAddress[]::new));
     }

@@ -114,7 +114,7 @@ public record ElectionFacts(
       Map<String, String> settings,
       Map<NodeAddress, AvoidReason> verdicts) {
     /** Without a heartbeat that has the settings, only the recorded {@code downAfter} is known. */
-    boolean hasAnnouncedSettings() {
+    public boolean hasAnnouncedSettings() {
       return settings.size() > 1;
     }
   }

@@ -56,7 +56,7 @@ final class HardeningRules {
         slow ? election.members() : List.of(),
         Rule.UNREACHABLE_AFTER_UNSET,
         "The leader does not use unreachableAfter. If the master's host is lost, writes block until downAfter has passed.",
-        "Set unreachableAfter to 3s in all clients. A network partition of that length then causes a failover too. Behind a proxy, set hungAfter to 10s instead.");
+        "Remove unreachableAfter: off from all clients, or upgrade those of an earlier release. A network partition of 3 s then causes a failover too. Behind a proxy, use hungAfter instead.");
   }
 
   private static Stream<Finding> requirepass(Facts facts) {

@@ -226,7 +226,7 @@ final class TopologyRules {
                 Rule.UNMONITORED,
                 where,
                 "No monitor watches the master, so there is no automatic failover.",
-                "Start an application with preset: recommended, or jedis-failover monitor. Their node election needs three Redis servers"
+                "Start an application with these nodes, or jedis-failover monitor. Their node election needs three Redis servers"
                     + " and no other process. Otherwise run three monitors or Redis Sentinels on three"
                     + " hosts, or be prepared to promote a replica manually. If a managed service handles failover, use"
                     + " --ignore unmonitored.")

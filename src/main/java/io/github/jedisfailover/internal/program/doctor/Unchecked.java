@@ -40,7 +40,7 @@ public record Unchecked(String measure, List<String> where, String why) {
                     ? "unreachableAfter needs node election. Check that the monitors' downAfter is about 10 s, and above your slowest command."
                     : election.filter(e -> e.leader().hasAnnouncedSettings()).isPresent()
                         ? "Only the leader's unreachableAfter was checked. Give all clients the same value."
-                        : "No leader has reported its settings. With node election, check that all clients set unreachableAfter."),
+                        : "No leader has reported its settings. With node election, check that no client has turned unreachableAfter off."),
             at(
                 "config-writable",
                 facts.nodes(

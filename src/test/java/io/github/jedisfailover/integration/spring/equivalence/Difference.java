@@ -10,9 +10,6 @@ enum Difference {
   /** This needs a fault, which the comparison does not inject. */
   LOST_REPLY("Lost replies", comparison -> false),
 
-  /** This needs a fault too. */
-  BLOCKING_POP("Blocking pops", comparison -> false),
-
   /** The comparison interrupts no thread. */
   INTERRUPT("Interrupts", comparison -> false),
 

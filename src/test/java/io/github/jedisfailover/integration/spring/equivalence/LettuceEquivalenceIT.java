@@ -48,7 +48,6 @@ public class LettuceEquivalenceIT {
     application = new AnnotationConfigApplicationContext();
     TestPropertyValues.of(
             "jedis-failover.nodes=" + StringUtils.arrayToCommaDelimitedString(group.addresses()),
-            "jedis-failover.preset=recommended",
             "jedis-failover.compatibility=lettuce")
         .applyTo(application);
     application.register(JedisFailoverAutoConfiguration.class);

@@ -1,13 +1,12 @@
 package io.github.jedisfailover.internal.base.jedis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -73,17 +72,18 @@ class JedisOverClientIT {
   }
 
   @Test
-  void aWriteInFlightWhenTheMasterIsKilledThrowsOutcomeUnknown() {
+  @NeedsRedis7("PEXPIRETIME")
+  void aWriteInFlightWhenTheMasterIsKilledIsAppliedOnce() throws Exception {
     RedisNode master = redis.master();
     master.command("CLIENT", "PAUSE", "60000", "WRITE");
     FutureTask<Object> write = new FutureTask<>(() -> jedis.sendCommand(Command.INCR, "n"));
     started(write);
     await("the server has it")
         .pollInterval(Duration.ofMillis(10))
-        .until(() -> master.command("CLIENT", "LIST").toString().contains("cmd=incr"));
+        .until(() -> "1".equals(master.info("clients").get("blocked_clients")));
     master.kill();
-    assertThatThrownBy(() -> Waits.resultOf(write))
-        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThat(Waits.resultOf(write)).isEqualTo(1L);
+    assertThat(jedis.get("n")).isEqualTo("1");
   }
 
   private static Thread started(Runnable task) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -31,6 +30,14 @@ class ConfigurationPageTest {
       Pattern.compile("\\| `([A-Za-z.]+)` \\| (.+?) \\| (.*?) ?\\| .*\\|");
   private static final Pattern RANGE = Pattern.compile("(-?\\d+)([a-z]*) to (\\d+)([a-z]*)");
 
+  /** The values that depend on whether a setting is given, as the manual describes. */
+  private static final Map<String, String> DEPENDENT =
+      Map.of(
+          "callTimeout", "client.failFastTimeout",
+          "durability", "client.hasDurability",
+          "socketTimeout", "client.writesOutlastSocketTimeout",
+          "retry.repeats", "client.continuesSpringPops");
+
   /**
    * @param defaultValue as the page has it, in back-ticks if it is a value
    */
@@ -38,7 +45,7 @@ class ConfigurationPageTest {
 
   private static List<Line> lines() {
     return Stream.concat(
-            lines("configuration.md", "## Essential settings", "## Presets").stream(),
+            lines("configuration.md", "## Essential settings", "## Dependent defaults").stream(),
             lines("reference/ports.md", "## Monitor port", "## Lookups").stream())
         .toList();
   }
@@ -66,16 +73,20 @@ class ConfigurationPageTest {
 
   @Test
   void listsEveryName() {
-    assertThat(lines())
-        .extracting(Line::name)
+    // The presets have a section of their own, and pool.fairness has no effect to describe.
+    Stream<String> withoutRow = Stream.of("preset", "pool.fairness");
+    assertThat(Stream.concat(lines().stream().map(Line::name), withoutRow))
         .containsExactlyInAnyOrderElementsOf(NamedSettings.names());
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("defaults")
-  void settingTheDefaultChangesNothing(Line line) {
-    String value = line.defaultValue().replace("`", "");
-    assertThat(picture(Map.of(line.name(), value))).isEqualTo(picture(Map.of()));
+  void settingTheDefaultChangesOnlyTheDependentDefault(Line line) {
+    Map<String, String> unset = picture(line, Map.of());
+    Map<String, String> set =
+        picture(line, Map.of(line.name(), line.defaultValue().replace("`", "")));
+    assertThat(unset.keySet().stream().filter(key -> !unset.get(key).equals(set.get(key))))
+        .containsExactlyElementsOf(Stream.ofNullable(DEPENDENT.get(line.name())).toList());
   }
 
   @ParameterizedTest(name = "{0}")
@@ -98,31 +109,33 @@ class ConfigurationPageTest {
   }
 
   private static void takes(Line line, String value) {
-    assertThatCode(() -> settings(Map.of(line.name(), value))).doesNotThrowAnyException();
+    assertThatCode(() -> settings(line, Map.of(line.name(), value))).doesNotThrowAnyException();
   }
 
   private static void refuses(Line line, String value) {
-    assertThatThrownBy(() -> settings(Map.of(line.name(), value)))
+    assertThatThrownBy(() -> settings(line, Map.of(line.name(), value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(line.name() + " must be ");
   }
 
-  private static NamedSettings settings(Map<String, String> more) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+  private static NamedSettings settings(Line line, Map<String, String> more) {
+    NamedSettings named = new NamedSettings(new ClientDraft());
     Map<String, String> all = new HashMap<>();
     all.put("nodes", "h:1");
-    all.put("monitors", "h:1");
-    all.put("listen", "h:1");
+    if (!line.name().matches("unreachableAfter|hungAfter")) { // These require node election.
+      all.put("monitors", "h:1");
+      all.put("listen", "h:1");
+    }
     all.putAll(more);
     named.add(all);
     return named;
   }
 
   /** All that the builders made, as text. */
-  private static Map<String, String> picture(Map<String, String> more) {
-    NamedSettings named = settings(more);
+  private static Map<String, String> picture(Line line, Map<String, String> more) {
+    NamedSettings named = settings(line, more);
     Map<String, String> picture = new TreeMap<>();
-    FailoverConfig client = named.build();
+    ResolvedConfig client = named.build();
     read("client", client, picture);
     read("connections", client.clientConfig(), picture);
     read("pool", client.poolConfig(), picture);

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.base.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.PubSubBuffer;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -16,14 +15,14 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.SslOptions;
 
 class NamedSettingsTest {
-  private static NamedSettings settings(FailoverConfig.Builder client, Map<String, ?> values) {
+  private static NamedSettings settings(ClientDraft client, Map<String, ?> values) {
     NamedSettings named = new NamedSettings(client);
     named.add(SettingMap.flat(values));
     return named;
   }
 
   private static JedisClientConfig connections(JedisClientConfig given, Map<String, ?> values) {
-    return settings(FailoverConfig.builder().clientConfig(given), values).build().clientConfig();
+    return settings(new ClientDraft().clientConfig(given), values).build().clientConfig();
   }
 
   @Test
@@ -34,7 +33,7 @@ class NamedSettingsTest {
     values.put("listener.pubSub.hardBytes", 4_000_000);
     values.put("downAfter", "3s");
     values.put("preset", "fastFailover");
-    var monitor = settings(FailoverConfig.builder(), values).monitor().orElseThrow();
+    var monitor = settings(new ClientDraft(), values).monitor().orElseThrow();
     assertThat(monitor.listener().pubSubBuffer())
         .isEqualTo(new PubSubBuffer(4_000_000, 2_000_000, Duration.ofMinutes(1)));
     assertThat(monitor.downAfter()).hasSeconds(3);
@@ -48,7 +47,7 @@ class NamedSettingsTest {
     Map<NodeAddress, String> zones = Map.of(near, "a", far, "b");
     Map<String, Object> values =
         Map.of("readFrom", "replica", "zone", "a", "zones", Map.of("h1:1", "a", "h2:1", "b"));
-    assertThat(settings(FailoverConfig.builder(), values).build().readFrom())
+    assertThat(settings(new ClientDraft(), values).build().readFrom())
         .isEqualTo(ReadFrom.REPLICA.inZone("a", zones));
   }
 
@@ -56,7 +55,7 @@ class NamedSettingsTest {
   void aListOfUsersKeepsTheCommasInside() {
     List<String> users = List.of("a on >x +sentinel|masters &a,b", "b on nopass +@all");
     Map<String, Object> values = Map.of("monitors", "h:1", "listener", Map.of("users", users));
-    assertThat(settings(FailoverConfig.builder(), values).monitor().orElseThrow().listener())
+    assertThat(settings(new ClientDraft(), values).monitor().orElseThrow().listener())
         .satisfies(l -> assertThat(l.users()).isEqualTo(users));
   }
 

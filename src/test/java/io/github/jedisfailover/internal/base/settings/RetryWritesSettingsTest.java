@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.base.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.Preset;
 import java.time.Duration;
 import java.util.Map;
@@ -16,33 +15,36 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 
 /** Covers the settings of retried writes, and which socket timeouts a write outlasts. */
 class RetryWritesSettingsTest {
-  private final FailoverConfig.Builder builder = FailoverConfig.builder().nodes("127.0.0.1");
+  private final ClientDraft builder = new ClientDraft();
   private final NamedSettings named = new NamedSettings(builder);
 
   @ParameterizedTest
   @EnumSource
-  void onlyTheRecommendedPresetRetriesWrites(Preset preset) {
-    assertThat(builder.preset(preset).build().retryWrites())
-        .isEqualTo(preset == Preset.RECOMMENDED);
+  void noPresetTurnsRetriesOff(Preset preset) {
+    named.preset(preset);
+
+    assertThat(named.build().retryWrites()).isTrue();
   }
 
   @ParameterizedTest
   @CsvSource({
     "retryWrites=true, true",
-    "retry-writes=true&preset=standard, true",
-    "retryWrites=true&connectionTimeout=1s&callTimeout=5s, true",
+    "connectionTimeout=1s&callTimeout=5s, true",
     "retryWrites=false, false",
-    "retryWrites=true&socketTimeout=2s, false",
-    "retryWrites=true&socket-timeout=3s, false",
-    "retryWrites=true&preset=fastFailover, false"
+    "socketTimeout=2s, false",
+    "socket-timeout=3s, false",
+    "preset=fastFailover, false"
   })
   void writesOutlastOnlyTheDefaultTimeout(String query, boolean outlasts) {
     named.add(SettingUri.parse("redis+failover://127.0.0.1?" + query));
-    FailoverConfig config = named.build();
+    ResolvedConfig config = named.build();
 
     assertThat(config.writesOutlastSocketTimeout()).isEqualTo(outlasts);
-    assertThat(new NamedSettings(config.toBuilder()).build().writesOutlastSocketTimeout())
-        .as("a copy, as a change at run time makes it")
+    assertThat(
+            config
+                .with(d -> NamedSettings.change(d, "callTimeout", "9s"))
+                .writesOutlastSocketTimeout())
+        .as("after a change at run time")
         .isEqualTo(outlasts);
   }
 
@@ -51,12 +53,12 @@ class RetryWritesSettingsTest {
   void twoSecondsInAClientConfigCountAsTheDefault(int millis, boolean outlasts) {
     builder.clientConfig(DefaultJedisClientConfig.builder().socketTimeoutMillis(millis).build());
 
-    assertThat(builder.retryWrites(true).build().writesOutlastSocketTimeout()).isEqualTo(outlasts);
+    assertThat(builder.resolve().writesOutlastSocketTimeout()).isEqualTo(outlasts);
   }
 
   @Test
   void aNamedTimeoutOverridesALaterClientConfig() {
-    named.add(Map.of("retryWrites", "true", "socketTimeout", "2s"));
+    named.add(Map.of("socketTimeout", "2s"));
     builder.clientConfig(DefaultJedisClientConfig.builder().socketTimeoutMillis(7).build());
 
     assertThat(named.build().clientConfig().getSocketTimeoutMillis()).isEqualTo(2_000);
@@ -66,7 +68,7 @@ class RetryWritesSettingsTest {
   @Test
   void theTimeoutSetterKeepsTheOtherConnectionSettings() {
     builder.clientConfig(DefaultJedisClientConfig.builder().database(3).timeoutMillis(7).build());
-    FailoverConfig config = builder.socketTimeout(Duration.ofSeconds(2)).retryWrites(true).build();
+    ResolvedConfig config = builder.socketTimeout(Duration.ofSeconds(2)).resolve();
 
     assertThat(config.clientConfig().getSocketTimeoutMillis()).isEqualTo(2_000);
     assertThat(config.clientConfig().getConnectionTimeoutMillis()).isEqualTo(7);

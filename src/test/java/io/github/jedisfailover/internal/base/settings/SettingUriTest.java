@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.base.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -13,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the URI forms that users are likely to type. No connection is opened. */
 class SettingUriTest {
-  private static FailoverConfig config(Map<String, String> values) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+  private static ResolvedConfig config(Map<String, String> values) {
+    NamedSettings named = new NamedSettings(new ClientDraft());
     named.add(values);
     return named.build();
   }
@@ -84,7 +83,7 @@ class SettingUriTest {
 
   @Test
   void otherSettingsOverrideTheUri() {
-    FailoverConfig config =
+    ResolvedConfig config =
         config(
             Map.of(
                 "uri", "redis+failover://app:old@a?masterName=orders&callTimeout=3s",

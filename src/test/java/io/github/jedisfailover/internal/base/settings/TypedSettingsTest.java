@@ -28,7 +28,7 @@ class TypedSettingsTest {
   private static final Path HOME = Path.of(System.getProperty("user.home"));
 
   private static NamedSettings settings(Map<String, ?> values) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+    NamedSettings named = new NamedSettings(new ClientDraft());
     named.add(SettingMap.flat(values));
     return named;
   }
@@ -146,8 +146,10 @@ class TypedSettingsTest {
   @Test
   void yamlNeedsNoQuotesAndMayHaveHyphens() {
     Map<String, Object> yaml =
-        new Yaml().load("shared-connections: on\naddress-map: {'a:1': 'b:2'}\nstart-timeout: 0");
-    assertThat(result(yaml)).contains("sharedConnections ON;", "startTimeout PT0S;");
+        new Yaml()
+            .load(
+                "shared-connections: off\nhung-after: off\naddress-map: {'a:1': 'b:2'}\nstart-timeout: 0");
+    assertThat(result(yaml)).contains("sharedConnections OFF;", "startTimeout PT0S;");
     assertThat(SettingMap.flat(yaml)).containsEntry("addressMap", "a:1=b:2");
   }
 

@@ -155,49 +155,10 @@ class ProofsTest {
     assertThat(within(replica(proofs, 1_000_000, 90_000), 99_000, 1_000_000)).isFalse();
   }
 
-  private static final NodeAddress OTHER = new NodeAddress("r", 2);
-
-  private static Proofs orphan(Proofs before, NodeAddress node, long asked, Progress said) {
-    return before.orphaned(REIGN, node, asked, said, 50, 2);
-  }
-
-  /** The next master may be the other one, and has more then. */
   @Test
-  void whoHasMostOfAllOrphansHasAllThatIsLeft() {
-    Proofs one = orphan(master(BEGIN, 10, 100), REPLICA, 60, at(Kind.CUT_OFF, "h", 120));
-    assertThat(one.heir(REPLICA)).as("the other one was not asked").isNull();
-    Proofs both = orphan(one, OTHER, 61, at(Kind.CUT_OFF, "h", 119));
-    assertThat(both.heir(OTHER)).isNull();
-    Need since = Need.within(-1, -1).since(50);
-    assertThat(both.satisfies(both.heir(REPLICA), since, 99)).isTrue();
-    assertThat(both.satisfies(both.heir(REPLICA), Need.within(-1, -1).since(51), 99))
-        .as("the master may have been back")
-        .isFalse();
-    assertThat(both.satisfies(REPLICA, Need.within(1_000, -1), 99)).as("no bound").isFalse();
-  }
-
-  @Test
-  void onlyReplicasWithoutTheMasterAreOrphans() {
-    Proofs known = master(BEGIN, 10, 100);
-    assertThat(orphan(known, REPLICA, 60, at(Kind.IN_STEP, "h", 120))).isSameAs(known);
-    assertThat(orphan(known, REPLICA, 60, at(Kind.SYNCING, "h", 120))).isSameAs(known);
-    assertThat(orphan(known, REPLICA, 60, at(Kind.CUT_OFF, "other", 120))).isSameAs(known);
-    assertThat(orphan(BEGIN, REPLICA, 60, at(Kind.CUT_OFF, "", 120))).isSameAs(BEGIN);
-    Progress promoted = new Progress(Kind.MASTER, new Position("new", 130), "h", 121);
-    assertThat(orphan(known, REPLICA, 60, promoted)).isNotSameAs(known);
-  }
-
-  @Test
-  void anHeirIsOneForAsLongAsNobodyHearsOfTheMaster() {
-    Progress last = at(Kind.CUT_OFF, "h", 120);
-    Proofs both = orphan(orphan(master(BEGIN, 10, 100), REPLICA, 60, last), OTHER, 61, last);
-    assertThat(both.heir(REPLICA, last)).isNotNull();
-    assertThat(both.heir(REPLICA, at(Kind.CUT_OFF, "h", 90))).as("came back with less").isNull();
-    assertThat(both.told(REIGN, REPLICA, 70, last).heir(REPLICA).askedNanos())
-        .as("connections that were made meanwhile lead to it too")
-        .isEqualTo(70);
-    assertThat(master(both, 80, 130).heir(REPLICA)).isNull();
-    assertThat(replica(both, 80, 130).heir(OTHER)).isNull();
-    assertThat(both.under(new Proofs.Reign(6, OTHER)).heir(REPLICA)).isNull();
+  void theEarliestLaterPositionOfTheMasterIsKnown() {
+    Proofs known = master(master(master(BEGIN, 10, 100), 20, 200), 30, 300);
+    assertThat(known.masterSince(11)).isEqualTo(new Position("h", 200));
+    assertThat(known.masterSince(31)).isNull();
   }
 }

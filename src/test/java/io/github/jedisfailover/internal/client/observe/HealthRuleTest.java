@@ -60,7 +60,8 @@ class HealthRuleTest {
             readsMiss,
             Duration.ZERO),
         MasterCheck.Result.UNKNOWN,
-        List.of());
+        List.of(),
+        "");
   }
 
   private static HealthReport judge(Opinions opinions, Duration outvoted) {
@@ -84,7 +85,8 @@ class HealthRuleTest {
             "",
             outvoted),
         MasterCheck.Result.UNKNOWN,
-        List.of());
+        List.of(),
+        "");
   }
 
   @Test
@@ -110,7 +112,8 @@ class HealthRuleTest {
                 "",
                 Duration.ZERO),
             MasterCheck.Result.UNKNOWN,
-            List.of());
+            List.of(),
+            "");
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(report.reasons())
         .singleElement()
@@ -140,7 +143,8 @@ class HealthRuleTest {
                 "",
                 Duration.ZERO),
             MasterCheck.Result.UNKNOWN,
-            List.of());
+            List.of(),
+            "");
     assertThat(report.reasons().get(0)).contains("settle").doesNotContain("after downAfter");
   }
 
@@ -349,7 +353,8 @@ class HealthRuleTest {
                 Duration.ZERO),
             new MasterCheck.Result(
                 "", true, Set.of(), NodeInfo.parse("role:master\n" + field), false),
-            List.of());
+            List.of(),
+            "");
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
   }
 

@@ -10,7 +10,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
-import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -47,7 +47,6 @@ class MasterCheckIT {
         .forEach(node -> node.command("ACL", ("SETUSER app on >secret " + rules).split(" ")));
     return RedisFailoverClient.builder()
         .nodes(group.addresses())
-        .election(ElectionMode.NODES)
         .startTimeout(Waits.DEFAULT)
         .settings(
             Map.of(
@@ -67,12 +66,17 @@ class MasterCheckIT {
     try (ElectionStage stage = new ElectionStage(2);
         RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
       RedisNode master = stage.group().master();
-      client.set("k", "v");
+      await()
+          .until(() -> client.set("k", "v") != null && client.dump().contains("shared connection"));
       master.command("ACL", "SETUSER", "app", "resetpass", ">other");
       awaitHealth(client, HealthStatus.DEGRADED, "WRONGPASS");
       assertThat(client.set("k", "w")).isEqualTo("OK");
 
       master.command("CLIENT", "KILL", "USER", "app");
+      // The client itself closes a shared connection after a minute without calls.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> client.health().status() == HealthStatus.DOWN);
       awaitHealth(client, HealthStatus.DOWN, "WRONGPASS");
 
       master.command("ACL", "SETUSER", "app", ">secret");
@@ -99,13 +103,12 @@ class MasterCheckIT {
   }
 
   @Test
-  void anApplicationThatLogsInItselfIsNotDown() {
+  void aPoolWithoutTheRequiredPasswordIsDown() {
     try (FaultStage stage = new FaultStage()) {
       stage.master.command("CONFIG", "SET", "requirepass", "secret");
       try (JedisFailoverPool pool = stage.pool()) {
-        await()
-            .during(Duration.ofSeconds(1))
-            .until(() -> pool.health().status() != HealthStatus.DOWN);
+        HealthReport down = await().until(pool::health, h -> h.status() == HealthStatus.DOWN);
+        assertThat(down.reasons()).anyMatch(reason -> reason.contains("password"));
       }
     }
   }

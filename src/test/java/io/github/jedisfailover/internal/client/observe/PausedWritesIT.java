@@ -105,7 +105,7 @@ class PausedWritesIT {
     for (Kind kind :
         List.of(
             new Kind("pooled", client("sharedConnections", "off"), c -> c.incr("app:k")),
-            new Kind("multiplexed", client("sharedConnections", "on"), c -> c.incr("app:k")),
+            new Kind("multiplexed", client(), c -> c.incr("app:k")),
             new Kind("pipeline", client(), PausedWritesIT::pipeline),
             new Kind("transaction", client(), PausedWritesIT::transaction),
             new Kind("message", client(), c -> c.publish("news", "text")),
@@ -117,7 +117,7 @@ class PausedWritesIT {
         JedisFailoverPool.builder()
             .nodes(group.addresses())
             .startTimeout(Waits.DEFAULT)
-            .settings(settings("election", "nodes"))
+            .settings(settings())
             .build()) {
       reports.put("pool", pool::health);
       writes.put(
@@ -187,6 +187,8 @@ class PausedWritesIT {
     Duration brief = Duration.ofMillis(100);
     await().ignoreExceptions().until(() -> idle.incr("k") > 0);
     fails(() -> idle.within(brief).eval(SLOW_SCRIPT));
+    // The durable writes time out because no replica acknowledges them.
+    group.replicas().forEach(replica -> replica.command("CLIENT", "PAUSE", "600000", "WRITE"));
 
     afterTheStall()
         .during(STALL.plusSeconds(3))

@@ -3,17 +3,18 @@ package io.github.jedisfailover.internal.client.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
@@ -29,7 +30,7 @@ class WritesResumedTest {
 
   @Test
   void aWriteDuringTheChangeIsReportedWithTheNewEpoch() throws Exception {
-    FailoverConfig config = FailoverConfig.builder().nodes(OLD, NEW).build();
+    ResolvedConfig config = Configs.of(OLD, NEW);
     MonotonicClock clock = MonotonicClock.SYSTEM;
     CompletableFuture<Long> epoch = new CompletableFuture<>();
     try (DaemonThreads threads = new DaemonThreads("test");
@@ -73,6 +74,7 @@ class WritesResumedTest {
               null,
               () -> false,
               List::of,
+              () -> "",
               List::of));
       events.addTap(
           event -> {

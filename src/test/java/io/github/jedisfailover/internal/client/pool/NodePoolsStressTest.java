@@ -3,13 +3,14 @@ package io.github.jedisfailover.internal.client.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -68,8 +69,7 @@ class NodePoolsStressTest {
   }
 
   private NodePools pools(JedisClientConfig connections) {
-    FailoverConfig config =
-        FailoverConfig.builder().nodes(node).callTimeout(Duration.ofSeconds(10)).build();
+    ResolvedConfig config = Configs.of(node);
     NodePools made =
         new NodePools(
             config,

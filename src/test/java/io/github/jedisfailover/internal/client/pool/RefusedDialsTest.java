@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.jedisfailover.acceptance.fixture.Callers;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +57,7 @@ class RefusedDialsTest implements MonotonicClock {
         new NodeAddress(RedisServers.LOOPBACK, servers.ports().any(RedisServers.LOOPBACK));
     pools =
         new NodePools(
-            FailoverConfig.builder().nodes(closed).callTimeout(Waits.DEFAULT).build(),
+            Configs.of(Map.of("callTimeout", Waits.DEFAULT), closed),
             DefaultJedisClientConfig.builder().build(),
             this,
             FailoverMetrics.NONE,

@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.client.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
@@ -11,6 +10,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
@@ -18,6 +18,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,11 +55,7 @@ class ReturnSignalIT implements MonotonicClock {
     NodeAddress master = servers.start().address();
     pools =
         new NodePools(
-            FailoverConfig.builder()
-                .nodes(master)
-                .callTimeout(Waits.DEFAULT)
-                .warmConnections(0)
-                .build(),
+            Configs.of(Map.of("callTimeout", Waits.DEFAULT, "warmConnections", 0), master),
             DefaultJedisClientConfig.builder().build(),
             this,
             FailoverMetrics.NONE,

@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -45,11 +46,12 @@ class RunIdGateTest {
   void start() {
     server = new TcpServer(this::serve);
     address = server.address();
-    FailoverConfig config =
-        FailoverConfig.builder()
-            .nodes(address)
-            .clientConfig(DefaultJedisClientConfig.builder().serverDefaultProtocol().build())
-            .build();
+    ResolvedConfig config =
+        Configs.of(address)
+            .with(
+                draft ->
+                    draft.clientConfig(
+                        DefaultJedisClientConfig.builder().serverDefaultProtocol().build()));
     pools =
         new NodePools(
             config,

@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ClientSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
@@ -22,6 +24,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -65,9 +68,10 @@ class WarmUpTest {
     threads.close();
   }
 
-  private void open(FailoverConfig.Builder config) {
-    FailoverConfig made =
-        config.nodes(one.address()).clientConfig(NO_HANDSHAKE).callTimeout(CALL).build();
+  private void open(Map<String, ?> settings) {
+    ResolvedConfig made =
+        Configs.of(settings, one.address())
+            .with(draft -> draft.clientConfig(NO_HANDSHAKE).set(ClientSettings.CALL_TIMEOUT, CALL));
     pools =
         new NodePools(
             made,
@@ -92,7 +96,7 @@ class WarmUpTest {
 
   @Test
   void asManyAreOpenedAsTheOldMasterHad() {
-    open(FailoverConfig.builder());
+    open(Map.of());
     NodePool old = master(one);
     assertThat(old.jedisPool().getNumIdle()).isZero();
     use(old, 3);
@@ -104,7 +108,7 @@ class WarmUpTest {
 
   @Test
   void notMoreThanSet() {
-    open(FailoverConfig.builder().warmConnections(2));
+    open(Map.of("warmConnections", 2));
     use(master(one), 5);
     NodePool next = master(two);
     await().until(() -> next.jedisPool().getNumIdle() == 2);
@@ -114,7 +118,7 @@ class WarmUpTest {
 
   @Test
   void noneIfSoSet() {
-    open(FailoverConfig.builder().warmConnections(0));
+    open(Map.of("warmConnections", 0));
     use(master(one), 5);
     NodePool next = master(two);
     use(next, 1);
@@ -125,7 +129,7 @@ class WarmUpTest {
   @Test
   @Tag("slow") // It asserts elapsed time, because warmTimeout cannot exceed the default wait.
   void aNodeThatRefusesHoldsNobodyBack() {
-    open(FailoverConfig.builder().warmTimeout(Duration.ofMinutes(1)));
+    open(Map.of("warmTimeout", Duration.ofMinutes(1)));
     use(master(one), 5);
     two.close();
     NodePool next = master(two);
@@ -136,10 +140,10 @@ class WarmUpTest {
   /** Logging in takes until the socket time-out, which is longer than a test lasts. */
   @Test
   void aNodeThatIsSilentHoldsNobodyBackForLong() {
-    open(FailoverConfig.builder().warmTimeout(Duration.ofMillis(100)));
+    open(Map.of("warmTimeout", Duration.ofMillis(100)));
     use(master(one), 5);
     pools.configure(
-        FailoverConfig.builder().nodes(one.address()).warmTimeout(Duration.ofMillis(100)).build(),
+        Configs.of(Map.of("warmTimeout", "100ms"), one.address()),
         DefaultJedisClientConfig.builder()
             .socketTimeoutMillis((int) Waits.NEVER_EXPIRES.toMillis())
             .build());

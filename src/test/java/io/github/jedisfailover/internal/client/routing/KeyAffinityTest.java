@@ -37,6 +37,7 @@ class KeyAffinityTest {
         "TOPK.LIST k",
         "TDIGEST.QUANTILE k 0.5",
         "TS.RANGE k - +",
+        "VSIM k ELE a",
         "FT.SUGGET k prefix"
       })
   void theFirstKeyDecides(String read) {

@@ -54,6 +54,21 @@ class ReadTableTest {
 
   @ParameterizedTest
   @CsvSource({
+    "EXPENSIVE, 0, 1, false",
+    "EXPENSIVE, 1, 1, false",
+    "EXPENSIVE, 2, 2, false",
+    "EXPENSIVE, 3, 2, true",
+    "EXPENSIVE, 0, 0, true",
+    "VARIABLE, 1, 1, true",
+    "QUICK, 1, 1, true"
+  })
+  void anExpensiveReadIsRetriedOnlyOnASpareReplica(
+      ReadCost cost, int free, int needed, boolean retry) {
+    assertThat(new ReadTable(cost, 1).leavesEnoughReplicas(free, needed)).isEqualTo(retry);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "MGET, 1000, true",
     "MGET, 1001, false",
     "ZCOUNT, 3, true",

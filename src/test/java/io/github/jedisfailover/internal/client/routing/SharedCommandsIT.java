@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SharedCounts;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.StreamEntryID;
@@ -127,7 +128,7 @@ class SharedCommandsIT {
 
   /** These calls follow {@link #CALLS}. Only recent servers know all of their commands. */
   @SuppressWarnings("deprecation")
-  private static final List<Function<UnifiedJedis, Object>> CALLS_OF_ALL =
+  private static final List<Function<UnifiedJedis, Object>> COSTLY_CALLS =
       List.of(
           r -> r.zadd("z", Map.of("a", 1.0, "b", 1.0)),
           r -> r.eval("return {1, 'two', {3}, redis.call('hget', KEYS[1], 'f')}", 1, "h"),
@@ -163,16 +164,16 @@ class SharedCommandsIT {
           r -> r.zrevrangeByScore("z", 9, 0));
 
   @ParameterizedTest
-  @CsvSource({"RESP2, on", "RESP3, on", "RESP2, all", "RESP3, all"})
-  void multiplexedAndPooledCallsReturnTheSameResults(RedisProtocol protocol, String setting) {
-    // Two of the further calls are short writes.
-    int shared = CALLS.size() + ("all".equals(setting) ? CALLS_OF_ALL.size() : 2);
+  @EnumSource(names = {"RESP2", "RESP3"})
+  void multiplexedAndPooledCallsReturnTheSameResults(RedisProtocol protocol) {
+    int shared = CALLS.size() + COSTLY_CALLS.size();
     SharedCounts counts = new SharedCounts();
     Set<String> run = new HashSet<>();
     try (RedisServers servers = RedisServers.open();
         RedisFailoverClient redis =
             RedisFailoverClient.builder()
                 .nodes(servers.start().address())
+                .sharedConnections(SharedConnections.OFF)
                 .staticNodes()
                 .clientConfig(
                     DefaultJedisClientConfig.builder().protocol(protocol).database(2).build())
@@ -180,7 +181,7 @@ class SharedCommandsIT {
                 .observeCalls((client, database, name, size) -> result -> run.add(name))
                 .build()) {
       List<Object> pooled = results(redis);
-      redis.settings().change("sharedConnections", setting);
+      redis.settings().change("sharedConnections", "all");
 
       await("a round in which all share")
           .pollInSameThread()
@@ -202,7 +203,7 @@ class SharedCommandsIT {
     redis.flushAll();
     List<Object> results = new ArrayList<>();
     for (Function<UnifiedJedis, Object> call :
-        Stream.concat(CALLS.stream(), CALLS_OF_ALL.stream()).toList()) {
+        Stream.concat(CALLS.stream(), COSTLY_CALLS.stream()).toList()) {
       try {
         results.add(call.apply(redis));
       } catch (JedisDataException e) {

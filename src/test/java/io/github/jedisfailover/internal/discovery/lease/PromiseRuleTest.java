@@ -14,16 +14,17 @@ class PromiseRuleTest {
   private static final NodeAddress MASTER = new NodeAddress("h", 1);
   private static final long DOWN_AFTER = 1_000;
 
-  private static TimedVoterStatus says(long atMillis, int copies, String obstacle, boolean waits) {
+  private static TimedVoterStatus says(
+      long atMillis, int copies, String obstacle, boolean onRequest) {
     WritePromise promise = new WritePromise(copies, obstacle);
     VoterStatus word =
         new VoterStatus(
-            MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, waits, Set.of());
+            MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, onRequest, Set.of());
     return new TimedVoterStatus(word, TimeUnit.MILLISECONDS.toNanos(atMillis), 0, 0);
   }
 
   private static TimedVoterStatus says(int copies, String obstacle) {
-    return says(0, copies, obstacle, true);
+    return says(0, copies, obstacle, false);
   }
 
   private static WritePromise promise(TimedVoterStatus... all) {
@@ -43,20 +44,28 @@ class PromiseRuleTest {
         .returns("too few are level", WritePromise::obstacle);
     assertThat(promise(says(1, ""), says(0, "it counts none")))
         .as("a Sentinel leads as well as others")
-        .returns("it counts none", WritePromise::obstacle);
+        .isEqualTo(new WritePromise(0, "it counts none"));
   }
 
   @Test
   void aVoterThatStoppedAnsweringWhileOthersAnswerDoesNotCount() {
-    assertThat(promise(says(0, "removed"), says(DOWN_AFTER, 1, "", true)))
+    assertThat(promise(says(0, "removed"), says(DOWN_AFTER, 1, "", false)))
         .matches(WritePromise::holds);
     assertThat(promise()).isEqualTo(PromiseRule.UNREPORTED);
   }
 
   @Test
-  void theLeaseIsNeededUnlessEveryVoterWaitsForReplicas() {
-    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(1, "")))).isFalse();
-    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(0, 1, "", false)))).isTrue();
-    assertThat(PromiseRule.needsLease(List.of())).isTrue();
+  void aDefaultThatSomeVoterLacksIsNoObstacle() {
+    TimedVoterStatus applied = says(0, 1, "", true);
+    assertThat(promise(applied, says(0, 2, "", true))).isEqualTo(new WritePromise(2, ""));
+    assertThat(promise(applied, says(0, 1, "not yet", true))).isEqualTo(WritePromise.NONE);
+    assertThat(promise(applied, says(0, "an older voter"))).isEqualTo(WritePromise.NONE);
+  }
+
+  @Test
+  void theDefaultIsRequestedOnlyIfEveryVoterCanCountAcknowledgements() {
+    TimedVoterStatus accepting = says(0, 0, "none", true);
+    assertThat(PromiseRule.allCanCount(List.of(accepting, says(1, "")))).isTrue();
+    assertThat(PromiseRule.allCanCount(List.of(accepting, says(0, "a Sentinel")))).isFalse();
   }
 }

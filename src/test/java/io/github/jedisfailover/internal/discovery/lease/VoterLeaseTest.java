@@ -53,6 +53,9 @@ class VoterLeaseTest {
     }
 
     @Override
+    public void requestCopies() {}
+
+    @Override
     public void release() {}
 
     @Override

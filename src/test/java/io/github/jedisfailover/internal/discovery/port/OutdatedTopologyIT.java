@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.config.ElectionMode;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeRole;
@@ -37,11 +36,8 @@ class OutdatedTopologyIT {
   private final ManualSource source = new ManualSource();
   private final SentinelPort port =
       SentinelPort.open(
-          () -> FailoverConfig.builder().nodes(master.address()).build(),
-          MonitorConfig.builder()
-              .election(ElectionMode.NODES)
-              .sentinelPort(RedisServers.LOOPBACK + ":" + number)
-              .build(),
+          () -> Configs.of(master.address()),
+          MonitorConfig.builder().sentinelPort(RedisServers.LOOPBACK + ":" + number).build(),
           source);
 
   @AfterEach

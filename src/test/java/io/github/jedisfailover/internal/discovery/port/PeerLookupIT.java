@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.jedisfailover.config.ElectionMode;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Configs;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.testsupport.Waits;
@@ -90,13 +90,12 @@ class PeerLookupIT {
 
   private Port open(List<NodeAddress> peers) {
     NodeAddress address = freeAddress();
-    FailoverConfig group = FailoverConfig.builder().nodes(freeAddress()).build();
+    ResolvedConfig group = Configs.of(freeAddress());
     ManualSource source = new ManualSource();
     SentinelPort port =
         SentinelPort.open(
             () -> group,
             MonitorConfig.builder()
-                .election(ElectionMode.NODES)
                 .sentinelPort(address.toString())
                 .sentinelPortPeers(peers.stream().map(NodeAddress::toString).toArray(String[]::new))
                 .build(),

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which replicas count with {@code copies}, after a monitor restart and behind NAT. */
 class CopiesRecordTest {
@@ -54,9 +54,11 @@ class CopiesRecordTest {
     }
   }
 
-  @ParameterizedTest(name = "levels are stored: {0}")
-  @ValueSource(booleans = {false, true})
-  void aMonitorThatStartsAfterTheMasterFailedPromotesFromTheStoredLevels(boolean stored) {
+  /** Without levels, the default promotes if all replicas of the group's first master answer. */
+  @ParameterizedTest(name = "levels are stored: {0}, strict: {1}")
+  @CsvSource({"true, 1, 1", "false, 1, 0", "true, 0, 1", "false, 0, 1"})
+  void aMonitorThatStartsAfterTheMasterFailedPromotesFromTheStoredLevels(
+      boolean stored, int strict, int promotions) {
     start();
     PersistentState.Group group = g.storedGroup();
     assertThat(group.nodes().level()).containsOnly(runId(REPLICA_1, 0), runId(REPLICA_2, 0));
@@ -65,7 +67,10 @@ class CopiesRecordTest {
     Nodes nodes = stored ? group.nodes() : new Nodes(RECORD, Set.of(), "", 1, Map.of(), Set.of());
     g =
         new TestGroup(
-            COPIES, g.stored().withGroups(List.of(group.with(nodes))), true, Departures.ALL);
+            COPIES.with(MasterOption.STRICT, strict),
+            g.stored().withGroups(List.of(group.with(nodes))),
+            true,
+            Departures.ALL);
     g.script.silent.add(MASTER);
     g.watch();
     g.loseMaster();
@@ -79,7 +84,7 @@ class CopiesRecordTest {
       g.script.give(SyncReplicaScripts.detached(node, runId(node, 0), SYNCED));
     }
     g.run(200);
-    assertThat(g.promoted()).hasSize(stored ? 1 : 0);
+    assertThat(g.promoted()).hasSize(promotions);
   }
 
   @Test

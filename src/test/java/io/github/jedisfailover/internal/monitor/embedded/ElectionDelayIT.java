@@ -3,8 +3,6 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
-import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
@@ -27,7 +25,6 @@ class ElectionDelayIT {
             RedisFailoverClient.builder()
                 .nodes(servers.group(2).addresses())
                 .startTimeout(Waits.DEFAULT)
-                .monitor(MonitorConfig.builder().election(ElectionMode.NODES).build())
                 .metrics(metrics)
                 .build()) {
       client.set("order", "paid");

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,31 +32,10 @@ class RecordCodecTest {
               new NodeAddress("10.0.0.1", 7000),
               new Member("e", Role.RESTARTED, false)));
 
-  private static CoreView.Master group(GroupRecord record, CoreView.Replica... replicas) {
+  private static CoreView.Master group(GroupRecord record) {
     return new CoreView.Master(
-        null,
-        null,
-        null,
-        true,
-        record,
-        null,
-        null,
-        7,
-        null,
-        List.of(replicas),
-        List.of(),
-        null,
-        List.of(),
-        null,
-        "",
-        false,
-        false);
-  }
-
-  private static CoreView.Replica replica(String runId, boolean foreign, boolean ahead) {
-    CoreView.Instance instance = new CoreView.Instance("", ADDRESS, runId, "", 0, 0, 0, 0, 0, 0, 0);
-    return new CoreView.Replica(
-        instance, null, 0, false, null, 100, 0, true, false, foreign, ahead, "no");
+        null, null, null, true, record, null, null, 7, null, List.of(), List.of(), null, List.of(),
+        null, "", false, false, Set.of());
   }
 
   @ParameterizedTest
@@ -67,26 +47,9 @@ class RecordCodecTest {
     }
   }
 
+  /** Release 0.10.0 sends {@code foreign} and {@code lacking}. */
   @Test
-  void writesThePairsThatEarlierVersionsRead() {
-    List<String> words =
-        RecordCodec.encode(
-            group(
-                RECORD,
-                replica("a", true, false),
-                replica("b", false, true),
-                replica("c", false, false)),
-            true);
-    assertThat(words)
-        .containsSequence("m", "elected")
-        .containsSequence("a", "foreign")
-        .containsSequence("b", "lacking")
-        .containsOnlyOnce("foreign", "lacking")
-        .doesNotContain("c");
-  }
-
-  @Test
-  void takesOnlyTheElectedProcessFromAnEarlierVersion() {
+  void skipsUnknownLabels() {
     assertThat(
             RecordCodec.decode(
                 List.of("a", "foreign", "m", "elected", "b", "lacking", "c", "promoted")))

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
@@ -235,7 +234,6 @@ class HostNamesIT {
           third ->
               RedisFailoverClient.builder()
                   .nodes(local(master), local(nodes.get(1)), local(third))
-                  .election(ElectionMode.NODES)
                   .clientConfig(tls.client().build())
                   .startTimeout(Waits.DEFAULT)
                   .callTimeout(Waits.DEFAULT)

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Runs {@code monitor} from the packaged jar. */
@@ -112,21 +114,29 @@ class MonitorIT {
     }
   }
 
-  @Test
-  void itLeadsWithThePresetOfAnApplicationsFile(@TempDir Path directory) throws Exception {
+  @ParameterizedTest
+  @CsvSource({
+    "'', unreachableAfter=3s hungAfter=10s",
+    "'preset: recommended', unreachableAfter=3s hungAfter=10s",
+    "'hung-after: off', unreachableAfter=3s",
+    "'unreachable-after: off', hungAfter=10s"
+  })
+  void itLeadsWithTheDetectionTimesOfTheLibrary(String line, String times, @TempDir Path directory)
+      throws Exception {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       Path file = directory.resolve("application.yml");
-      Files.writeString(file, "jedis-failover:\n  preset: recommended\n  nodes: " + nodes(group));
+      Files.writeString(file, "jedis-failover:\n  nodes: " + nodes(group) + "\n  " + line);
       Path log = directory.resolve("log");
-      start(log, Map.of(), "--config=" + file);
+      start(log, Map.of(), line.isEmpty() ? "--nodes=" + nodes(group) : "--config=" + file);
       awaitLine(log, "This client now leads", "health is UP");
 
       await()
           .untilAsserted(
               () ->
                   assertThat(Printed.here("status", "--nodes=" + nodes(group)).out())
-                      .contains("unreachableAfter=3s", "hungAfter=10s"));
+                      .containsIgnoringWhitespaces("downAfter=30s " + times + " failoverTimeout="));
+      assertThat(group.master().calls("set")).as("marker keys").isZero();
     }
   }
 

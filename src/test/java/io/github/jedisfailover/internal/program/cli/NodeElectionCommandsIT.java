@@ -206,6 +206,8 @@ class NodeElectionCommandsIT {
     assertThat(record(first).copies()).isEqualTo(1);
     assertThat(record(first).downAfterMillis()).isEqualTo(20_000);
     assertThat(record(first).group().replicas()).contains(master.address(), second.address());
+    assertThat(client.get("order")).isEqualTo("paid");
+    second.startAsReplicaOf(first); // A write needs a replica.
     assertThat(client.setGet("order", "shipped")).isEqualTo("paid");
   }
 
@@ -234,7 +236,7 @@ class NodeElectionCommandsIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aMasterIsForcedWithoutAnyRegister(boolean byPreset) {
+  void aMasterIsForcedWithoutAnyRegister(boolean byUri) {
     Printed unmanaged = run(first, "status --json").ends(Exit.FINE);
     assertThat(unmanaged.json().has("election")).isFalse();
     assertThat(run(first, "switchover").ends(Exit.USAGE).err()).contains("needs --sentinels");
@@ -251,7 +253,7 @@ class NodeElectionCommandsIT {
             nodes,
             "-m",
             "orders",
-            byPreset ? "--uri=redis+failover://" + nodes + "?preset=standard" : "--node-election",
+            byUri ? "--uri=redis+failover://" + nodes : "--node-election",
             "--save-to",
             saved.toString())
         .ends(Exit.FINE);
@@ -291,11 +293,11 @@ class NodeElectionCommandsIT {
 
     group.nodes().forEach(node -> node.command("ACL", "SETUSER", "viewer", "-config"));
     String uri =
-        "redis+failover://viewer:secret@" + master + "?monitorUser=default&monitorPassword=any&";
-    for (String mode : List.of("election=nodes", "preset=standard")) {
+        "redis+failover://viewer:secret@" + master + "?monitorUser=default&monitorPassword=any";
+    for (String mode : List.of("", "&election=nodes", "&preset=recommended")) {
       assertThat(Printed.here("status", "--uri", uri + mode).out()).contains("Leader: none");
     }
-    assertThat(Printed.here("status", "--uri", uri + "preset=standard&staticNodes=true").out())
+    assertThat(Printed.here("status", "--uri", uri + "&staticNodes=true").out())
         .doesNotContain("Leader: none");
   }
 }

@@ -29,6 +29,7 @@ import redis.clients.jedis.Protocol.Command;
 @Tag("programs")
 class PauseIT {
   private static final Duration LONGER_THAN_A_FAILOVER = Duration.ofSeconds(3);
+  private static final Map<String, String> WITHOUT_COPIES = Map.of("durability", "async");
 
   private final ElectionStage stage = new ElectionStage(2);
   private final RedisGroup group = stage.group();
@@ -57,9 +58,9 @@ class PauseIT {
     group.awaitReplicated();
     Printed printed = run("pause").ends(Exit.FINE);
     assertThat(printed.out()).contains("failovers are paused");
-    assertThat(printed.err().contains("a restart of the master blocks writes"))
+    assertThat(printed.err().contains("Run a switchover before"))
         .as("the warning for copies")
-        .isEqualTo(settings.containsKey("copies"));
+        .isEqualTo(!settings.equals(WITHOUT_COPIES));
     awaitPausedLeader(client);
     return client;
   }
@@ -165,7 +166,7 @@ class PauseIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aManualPromotionThatWasUndoneByADetachmentIsCompleted(boolean copies) {
-    RedisFailoverClient client = startAndPause(copies ? Map.of("copies", 1) : Map.of());
+    RedisFailoverClient client = startAndPause(copies ? Map.of() : WITHOUT_COPIES);
     master.kill();
 
     try (Jedis operator =
@@ -183,18 +184,21 @@ class PauseIT {
     awaitPausedLeader(client);
   }
 
-  @Test
-  void aMasterThatRestartsWithoutARoleAndWithItsDataIsReinstated() {
+  /** With copies, the master may lack acknowledged writes, so a replica replaces it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void writesContinueOnceTheMasterRestartsWithoutARoleAndWithItsData(boolean copies) {
     master.command("CONFIG", "SET", "appendonly", "yes");
     eventually().until(() -> master.info("persistence").containsKey("aof_base_size"));
     eventually().until(() -> "0".equals(master.info("persistence").get("aof_rewrite_in_progress")));
-    RedisFailoverClient client = startAndPause(Map.of());
+    RedisFailoverClient client = startAndPause(copies ? Map.of() : WITHOUT_COPIES);
 
     master.kill();
     assertNoPromotion();
     master.start("--appendonly", "yes", "--replicaof", "127.0.0.1", "1");
 
     assertThat(client.getDel("order")).isEqualTo("paid");
-    assertThat(Stage.knows(client.topology(), master)).isTrue();
+    assertThat(Stage.knows(client.topology(), master)).isEqualTo(!copies);
+    awaitPausedLeader(client);
   }
 }

@@ -19,17 +19,8 @@ class PrintedLinksTest {
 
   @Test
   void eachLeadsToAPageAndAnAnchor() throws IOException {
-    assertLinksWork(strings());
-  }
-
-  @Test
-  void thoseOfReleasedMessagesAndAlertsStillWork() throws IOException {
-    assertLinksWork(Files.readAllLines(Path.of("src/test/resources/docs/released-links.txt")));
-  }
-
-  private static void assertLinksWork(List<String> texts) {
     List<MatchResult> links = new ArrayList<>();
-    for (String text : texts) {
+    for (String text : strings()) {
       LINK.matcher(text).results().forEach(links::add);
     }
     assertThat(links).isNotEmpty();

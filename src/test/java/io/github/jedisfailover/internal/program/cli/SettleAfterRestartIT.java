@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -44,7 +43,6 @@ class SettleAfterRestartIT {
     try (RedisFailoverClient client =
         RedisFailoverClient.builder()
             .nodes(group.addresses())
-            .election(ElectionMode.NODES)
             .settings(Map.of("copies", "1", "durability", "replicated"))
             .build()) {
       client.set("order", "paid");

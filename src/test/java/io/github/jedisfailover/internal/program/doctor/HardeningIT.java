@@ -31,7 +31,7 @@ class HardeningIT {
       Path file = Path.of(broken.info("server").get("config_file"));
       Files.delete(file);
       Files.createDirectory(file);
-      stage.awaitHealthy(stage.client(Map.of("downAfter", "30s")));
+      stage.awaitHealthy(stage.client(Map.of("downAfter", "30s", "unreachableAfter", "off")));
 
       await()
           .untilAsserted(
@@ -108,7 +108,7 @@ class HardeningIT {
       RedisNode node = servers.start("--maxclients", "40");
       assertThat(doctor(node, "").out())
           .doesNotContain("maxclients")
-          .contains("Start an application with preset: recommended");
+          .contains("Start an application with these nodes");
       for (int i = 0; i < 32; i++) {
         idle.add(new Jedis(node.address().host(), node.port()));
         idle.get(i).ping();

@@ -16,7 +16,7 @@ public final class JedisPoolProgram {
   private JedisPoolProgram() {}
 
   public static List<Object> run(Settings settings) {
-    try (JedisPool pool = io.github.jedisfailover.RedisFailoverClient.builder().nodes(settings.nodeArray()).monitor(settings.monitor()).preset(io.github.jedisfailover.config.Preset.RECOMMENDED).settings(Map.of("pool.maxTotal", settings.maxTotal())).build().asPool()) {
+    try (JedisPool pool = io.github.jedisfailover.RedisFailoverClient.builder().nodes(settings.nodeArray()).monitor(settings.monitor()).settings(Map.of("pool.maxTotal", settings.maxTotal())).build().asPool()) {
       try (Jedis jedis = pool.getResource()) {
         return twentyOperations(jedis);
       }

@@ -92,8 +92,8 @@ final class Episode {
     if (options.fault() == Options.Fault.STOP && options.setsDownAfter()) {
       screen.say(
           String.format(
-              "The demo sets down-after to %d ms. Without it, the preset replaces a hung master after %d s.",
-              options.downAfterMillis(), Options.PRESET_HUNG_AFTER_SECONDS));
+              "The demo sets down-after to %d ms. By default, a hung master is replaced after %d s.",
+              options.downAfterMillis(), Options.LIBRARY_HUNG_AFTER_SECONDS));
     }
     load.fault();
     timeline.fault(Instant.now());
@@ -261,9 +261,9 @@ final class Episode {
     outcome.figure("lost writes, acknowledged before the failover", verdict.lostBefore());
     outcome.figure("lost writes, acknowledged after the failover", verdict.lostAfter());
     outcome.figure("duplicates", verdict.duplicates());
-    if (options.durable()) {
+    if (!options.async()) {
       long lost = verdict.lostBefore() + verdict.lostAfter();
-      outcome.data("no acknowledged durable write was lost", lost == 0, lost);
+      outcome.data("no acknowledged write was lost", lost == 0, lost);
     }
     outcome.data(
         "no write that was acknowledged after the failover was lost",

@@ -7,13 +7,13 @@ package io.github.jedisfailover.samples.demo;
  * @param fault what happens to the master
  * @param runs how often, each time with fresh servers
  * @param quick leave out the loss of a replica and shorten the rest
- * @param durable whether a write is acknowledged only once a replica has it
+ * @param async whether a write is acknowledged before a replica has it
  * @param election whether the Redis nodes elect the client's monitor, instead of three voters
  */
 record Options(
-    long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable, boolean election) {
+    long downAfterMillis, Fault fault, int runs, boolean quick, boolean async, boolean election) {
   static final long LIBRARY_DOWN_AFTER_MILLIS = 30_000;
-  static final long PRESET_HUNG_AFTER_SECONDS = 10;
+  static final long LIBRARY_HUNG_AFTER_SECONDS = 10;
   private static final long SHORT_DOWN_AFTER_MILLIS = 1_000;
 
   static final String USAGE =
@@ -23,7 +23,7 @@ record Options(
                --fault kill|stop    SIGKILL, or SIGSTOP for 10 s and then SIGCONT (default kill)
                --runs N             run N times with fresh servers, and print the median (default 1)
                --quick              skip the replica failure
-               --durable            acknowledge a write only after a replica has it
+               --async              acknowledge a write before a replica has it
                --election           use node election (default)
                --voters             use three voting monitors instead of node election
       """;
@@ -44,7 +44,7 @@ record Options(
     Fault fault = Fault.KILL;
     int runs = 1;
     boolean quick = false;
-    boolean durable = false;
+    boolean async = false;
     boolean election = false;
     boolean voters = false;
     for (int i = 0; i < args.length; i++) {
@@ -53,7 +53,7 @@ record Options(
         case "--runs" -> runs = (int) number(args, ++i, 1, 1_000);
         case "--fault" -> fault = fault(args, ++i);
         case "--quick" -> quick = true;
-        case "--durable" -> durable = true;
+        case "--async" -> async = true;
         case "--election" -> election = true;
         case "--voters" -> voters = true;
         default -> throw new IllegalArgumentException("unknown option " + args[i]);
@@ -67,7 +67,7 @@ record Options(
       downAfter =
           voters || fault == Fault.STOP ? SHORT_DOWN_AFTER_MILLIS : LIBRARY_DOWN_AFTER_MILLIS;
     }
-    return new Options(downAfter, fault, runs, quick, durable, !voters);
+    return new Options(downAfter, fault, runs, quick, async, !voters);
   }
 
   boolean setsDownAfter() {

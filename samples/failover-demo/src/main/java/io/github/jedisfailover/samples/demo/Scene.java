@@ -1,18 +1,17 @@
 package io.github.jedisfailover.samples.demo;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisBinary;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testing.ReplicatedRedisBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import redis.clients.jedis.ConnectionPoolConfig;
 
 /** The tutorial's scene: a master, two replicas, one application and its monitors. */
 final class Scene implements AutoCloseable {
@@ -31,12 +30,15 @@ final class Scene implements AutoCloseable {
   }
 
   static Scene open(Screen screen, Timeline timeline, Options options) {
+    ReplicatedRedisBuilder builder = ReplicatedRedis.builder();
+    if (options.async()) {
+      builder.copies(0);
+    }
     ReplicatedRedis redis =
-        ReplicatedRedis.builder()
+        builder
             .preferredPorts(FIRST_NODE, FIRST_VOTER)
             .election(options.election() ? ElectionMode.NODES : ElectionMode.VOTERS)
             .quorum(QUORUM)
-            .copies(options.durable() ? 1 : 0)
             .downAfter(Duration.ofMillis(options.downAfterMillis()))
             .listener(timeline.monitors())
             .start();
@@ -69,17 +71,12 @@ final class Scene implements AutoCloseable {
   /** In one JVM with the first monitor, as an application that is a voter. */
   private static RedisFailoverClient client(
       ReplicatedRedis redis, Timeline timeline, Options options) {
-    ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(4 * Load.THREADS);
-    pool.setMaxIdle(4 * Load.THREADS);
     return RedisFailoverClient.builder()
         .masterName(redis.masterName())
         .nodes(redis.group().addresses())
         .monitor(redis.monitors().get(0).monitor())
         .clientName("demo")
-        .poolConfig(pool)
-        .retryWrites(true)
-        .durability(options.durable() ? Durability.REPLICATED : Durability.ASYNC)
+        .settings(options.async() ? Map.of("durability", "async") : Map.of())
         .listener(timeline.client())
         .build();
   }

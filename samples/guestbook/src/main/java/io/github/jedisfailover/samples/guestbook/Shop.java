@@ -1,15 +1,14 @@
 package io.github.jedisfailover.samples.guestbook;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
-import io.github.jedisfailover.config.Preset;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testing.ReplicatedRedisBuilder;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
@@ -31,15 +30,18 @@ final class Shop {
   private final List<NodeAddress> sentinels;
 
   Shop(Options options) {
-    durable = options.durable();
+    durable = !options.async();
     story = new Story(options.election());
     tally = new Tally(story::callFailed);
+    ReplicatedRedisBuilder builder = ReplicatedRedis.builder();
+    if (!durable) {
+      builder.copies(0);
+    }
     redis =
-        ReplicatedRedis.builder()
+        builder
             .preferredPorts(7000, SENTINEL_PORT)
             .election(options.election() ? ElectionMode.NODES : ElectionMode.VOTERS)
             .quorum(2)
-            .copies(durable ? 1 : 0)
             .downAfter(Duration.ofMillis(options.downAfterMillis()))
             .serverArguments("--appendonly", "yes") // a node that is started again has its data
             .listener(story.monitors())
@@ -83,11 +85,10 @@ final class Shop {
 
   private RedisFailoverClient connect(RedisFailoverClient.Builder builder) {
     return builder
-        .preset(Preset.RECOMMENDED)
         .clientName("guestbook")
         // All that is written here can be written twice without harm.
         .retry(RetryPolicy.DEFAULT.repeating(SideEffect.LAST_WRITE_WINS))
-        .durability(durable ? Durability.REPLICATED : Durability.ASYNC)
+        .settings(durable ? Map.of() : Map.of("durability", "async"))
         .metrics(tally)
         .listener(story.client())
         .build();

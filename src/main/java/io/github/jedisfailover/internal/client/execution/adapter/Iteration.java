@@ -67,14 +67,8 @@ final class Iteration extends Connection {
   /** No proof of freshness lasts for a whole iteration, so under a bound the master serves it. */
   private Object begin(CommandArguments command) {
     boolean bounded = ReadGuard.isNeededFor(context.routes().policy());
-    CommandIntent anywhere = bounded ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
-    Object reply = begin(command, anywhere, ReplicaCatchUpWait.of(context, command));
-    return reply == ReplicaCatchUpWait.BEHIND
-        ? begin(command, CommandIntent.MASTER_ONLY, ReplicaCatchUpWait.NONE)
-        : reply;
-  }
-
-  private Object begin(CommandArguments command, CommandIntent intent, ReplicaCatchUpWait catchUp) {
+    CommandIntent intent = bounded ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
+    ReplicaCatchUpWait catchUp = ReplicaCatchUpWait.of(context, command);
     return search.run(
         command,
         intent,
@@ -84,7 +78,8 @@ final class Iteration extends Connection {
           try (NodeConnection connection = Attempt.borrow(lane, rounds.plan())) {
             Attempt.limit(lane, connection, rounds.plan(), StallWait.NONE);
             if (!catchUp.isDone(lane, connection)) {
-              return ReplicaCatchUpWait.BEHIND;
+              rounds.skip(lane);
+              return null;
             }
             String process = lane.pool().processOf(connection);
             Object reply = connection.executeCommand(command);

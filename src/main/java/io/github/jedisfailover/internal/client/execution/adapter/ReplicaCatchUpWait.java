@@ -36,20 +36,28 @@ record ReplicaCatchUpWait(@Nullable Position position) {
   private static final ReplicaCatchUpWait UNKNOWN =
       new ReplicaCatchUpWait(new Position("", Long.MAX_VALUE));
 
-  /** Stands in for the reply if the replica has not caught up. */
-  static final Object BEHIND = new Object();
-
   private static final Duration TIMEOUT = Duration.ofMillis(MasterSilence.PATIENCE_MILLIS);
   private static final Duration PAUSE = Duration.ofMillis(1);
 
-  /** Queries the master's offset if the read must observe earlier writes. */
+  /**
+   * Queries the master's offset if the read must observe earlier writes. Without the master, a
+   * strong read needs the highest offset of the replicas.
+   */
   static ReplicaCatchUpWait of(CallContext context, CommandArguments read) {
     ReadFrom policy = context.routes().policy();
-    Lane master = context.routes().table().master();
+    boolean strong = context.witnesses().areNeededFor(policy);
     boolean usesBothRoles = policy.allowsMaster() && policy.allowsReplica();
-    if (!usesBothRoles
-        || master == null
-        || context.following().since(read) == LastWriteTimes.NEVER) {
+    if (!strong && (!usesBothRoles || context.following().since(read) == LastWriteTimes.NEVER)) {
+      return NONE;
+    }
+    ReplicaCatchUpWait ofMaster = ofMaster(context.routes().table().master());
+    return strong && ofMaster.position() == null
+        ? context.witnesses().highestPosition().map(ReplicaCatchUpWait::new).orElse(UNKNOWN)
+        : ofMaster;
+  }
+
+  private static ReplicaCatchUpWait ofMaster(@Nullable Lane master) {
+    if (master == null) {
       return NONE;
     }
     NodePool pool = master.pool();
@@ -83,8 +91,6 @@ record ReplicaCatchUpWait(@Nullable Position position) {
   }
 
   private boolean isReachedBy(Progress progress) {
-    return position != null
-        && progress.kind() == Progress.Kind.IN_STEP
-        && progress.contains(position);
+    return position != null && progress.hasPosition() && progress.contains(position);
   }
 }

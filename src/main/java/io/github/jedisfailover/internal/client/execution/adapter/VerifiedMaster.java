@@ -3,7 +3,10 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
+import io.github.jedisfailover.internal.base.jedis.DriverWrites;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.client.execution.durability.CallScope;
+import io.github.jedisfailover.internal.client.execution.durability.DurableDriverWrites;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -23,18 +26,19 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * @param runId empty if the user may not run {@code INFO}
  */
 @NullMarked
-record VerifiedMaster(NodePool pool, InetSocketAddress socketAddress, String runId)
+record VerifiedMaster(
+    CallScope context, NodePool pool, InetSocketAddress socketAddress, String runId)
     implements AdmittedMaster {
 
   /** Opens a connection and closes it again. It fails as borrowing from the pool does. */
-  static AdmittedMaster of(NodePool pool) {
+  static AdmittedMaster of(CallScope context, NodePool pool) {
     NodeConnection connection = pool.dialler().dial();
     try {
       if (pool.isDemoted()) {
         pool.requireMaster(connection);
       }
       return new VerifiedMaster(
-          pool, connection.socket().remoteAddress(), runIdOf(connection, pool));
+          context, pool, connection.socket().remoteAddress(), runIdOf(connection, pool));
     } finally {
       pool.dialler().end(connection);
     }
@@ -57,6 +61,11 @@ record VerifiedMaster(NodePool pool, InetSocketAddress socketAddress, String run
   @Override
   public boolean isCurrent() {
     return !pool.isRetired() && !pool.isDemoted() && pool.admits(runId);
+  }
+
+  @Override
+  public DriverWrites writes() {
+    return new DurableDriverWrites(context, pool, this);
   }
 
   @Override

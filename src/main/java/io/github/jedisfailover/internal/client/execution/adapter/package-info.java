@@ -1,5 +1,2 @@
-/**
- * Implements the interfaces that Jedis expects: connection providers, iterations and {@code Jedis}
- * objects.
- */
+/** Implements the interfaces that Jedis expects: connection providers and iterations. */
 package io.github.jedisfailover.internal.client.execution.adapter;

@@ -29,7 +29,6 @@ final class TransactionDeadline {
     return new TransactionDeadline(context, false, 0);
   }
 
-  /** The attempt must already have its connection, so that the wait for it counts. */
   static TransactionDeadline ofCall(CallContext context, long start) {
     return new TransactionDeadline(context, true, start);
   }

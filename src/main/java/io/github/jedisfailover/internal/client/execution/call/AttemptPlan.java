@@ -174,7 +174,6 @@ public final class AttemptPlan {
   boolean needsOwnConnection(Lane lane) {
     return guard != null && guard.needsProbe(lane)
         || needsRoleCheck(lane)
-        || durable && context.shortensReplies() // A shared batch has only the socket timeout.
         || read != null && (read.hasLostConnection() || read.table().mayStillRun());
   }
 

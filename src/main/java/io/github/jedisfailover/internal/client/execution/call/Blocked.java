@@ -63,6 +63,11 @@ final class Blocked<T> {
     return waited;
   }
 
+  /** Notes that the client waits in place of the server, which uses up the command's time. */
+  void waitsInClient() {
+    cutLoose = true;
+  }
+
   private static boolean isUnblocked(String message) {
     return ServerError.of(message) == ServerError.FORCE_UNBLOCKED;
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
@@ -99,7 +100,9 @@ public final class CallMessages {
             ? "no master is available"
             : "master " + master.pool().address() + " is unavailable";
     return " and was not applied: "
-        + (obstacle == null ? reason + outage(context, last) : obstacle.text());
+        + (obstacle == null || DurabilityGuard.isMasterDown(rounds.round())
+            ? reason + outage(context, last)
+            : obstacle.text());
   }
 
   /** The last failure, followed by what prevents a failover if that is known. */

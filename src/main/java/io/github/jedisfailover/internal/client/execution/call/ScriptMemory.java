@@ -13,10 +13,13 @@ import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol.Command;
@@ -140,12 +143,18 @@ public final class ScriptMemory {
     };
   }
 
-  /** For one attempt at a transaction, where a script cannot be healed afterwards. */
-  public Speller speller() {
-    return new Speller(null);
+  /** Returns the commands with the text of each script at its first use. */
+  public <T> List<CommandArguments> spell(
+      List<T> commands, Function<T, CommandArguments> arguments) {
+    Speller speller = new Speller(null);
+    List<CommandArguments> spelt = new ArrayList<>(commands.size());
+    for (T command : commands) {
+      spelt.add(speller.spell(arguments.apply(command)));
+    }
+    return spelt;
   }
 
-  /** For one attempt at a pipeline: the same, but for what the node was told of late. */
+  /** Works like {@link #spell}, but omits the texts that this connection has sent recently. */
   public Speller speller(NodeConnection connection) {
     return new Speller(connection);
   }

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
-import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.SilenceEnds;
 import io.github.jedisfailover.internal.client.routing.retry.Silence;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -30,8 +30,9 @@ final class ScriptSuspicion {
     silence = earlier.silence;
   }
 
-  void unanswered(Stream<CommandArguments> commands, long sentAt, RuntimeException failure) {
-    silence = new Silence(sentAt, context.clock().nanos(), FailureClassifier.isTimeout(failure));
+  void unanswered(
+      Stream<CommandArguments> commands, long heardAt, long sentAt, RuntimeException failure) {
+    silence = new Silence(heardAt, sentAt, context.clock().nanos(), SilenceEnds.of(failure));
     mayLoop = commands.anyMatch(context.scripts()::mayLoop);
   }
 
@@ -41,7 +42,10 @@ final class ScriptSuspicion {
     return arises();
   }
 
-  /** The answer can become true later, because the silence continues after a timeout. */
+  /**
+   * The answer can become true later, because the silence continues after a timeout, and the
+   * group's {@code downAfter} can change.
+   */
   boolean arises() {
     suspect |= mayLoop && wasSilentForLong();
     return suspect;
@@ -65,6 +69,7 @@ final class ScriptSuspicion {
   }
 
   private boolean wasSilentForLong() {
-    return silence != null && silence.isLong(context.clock().nanos());
+    return silence != null
+        && silence.isLong(context.clock().nanos(), context.downAfterMillis().get());
   }
 }

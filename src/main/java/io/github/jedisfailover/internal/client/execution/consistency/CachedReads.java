@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.client.execution.consistency;
 
 import io.github.jedisfailover.config.CacheLimits;
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.client.cache.CachedReply;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.cache.FetchTimeouts;
@@ -42,7 +42,7 @@ public final class CachedReads {
   private final KeyTouches touches;
   private final @Nullable SessionState session;
   private final MasterSilence master;
-  private final Supplier<FailoverConfig> settings;
+  private final Supplier<ResolvedConfig> settings;
   private final long maxStalenessNanos;
   private final long maxAgeNanos;
 
@@ -52,7 +52,7 @@ public final class CachedReads {
       KeyTouches touches,
       @Nullable SessionState session,
       MasterSilence master,
-      Supplier<FailoverConfig> settings,
+      Supplier<ResolvedConfig> settings,
       ReadFrom policy) {
     this.cache = cache;
     this.following = following;

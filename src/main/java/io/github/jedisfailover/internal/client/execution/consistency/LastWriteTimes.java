@@ -1,15 +1,13 @@
 package io.github.jedisfailover.internal.client.execution.consistency;
 
-import io.github.jedisfailover.topology.NodeAddress;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Records when the clients of one master last changed each key, and when each thread last used the
- * master. A read must observe all writes up to the times that apply to it. Keys and threads are
- * hashed into slots, and a collision only makes a read stricter than necessary. Thread-safe.
+ * Records, for one kind of {@link MasterEvents}, when each key last changed, and when each thread
+ * last used the master. Keys and threads are hashed into slots, and a collision only makes a read
+ * stricter than necessary. Thread-safe.
  */
 @NullMarked
 public final class LastWriteTimes {
@@ -26,9 +24,6 @@ public final class LastWriteTimes {
   private final AtomicLongArray threads = new AtomicLongArray(SLOTS);
   private final AtomicLong anything = new AtomicLong();
   private final AtomicLong lastMessage = new AtomicLong();
-  private final AtomicLong lastPublished = new AtomicLong();
-  private final AtomicLong lastUntracked = new AtomicLong();
-  private volatile @Nullable NodeAddress latestMaster;
 
   /** Returns the later of two times. */
   static long later(long one, long other) {
@@ -58,36 +53,8 @@ public final class LastWriteTimes {
     lastMessage.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
   }
 
-  /** Records a Pub/Sub message, which unlike a job or a lock may come from a replica. */
-  void publishedMessageReceived(long nanos) {
-    lastPublished.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
-    messageReceived(nanos);
-  }
-
-  /** Records the end of a write for which Redis sends no invalidations. */
-  void changedUntracked(long nanos) {
-    lastUntracked.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
-  }
-
-  /** Records that one of the clients has switched to this master. */
-  void switchedTo(NodeAddress master) {
-    latestMaster = master;
-  }
-
-  @Nullable NodeAddress latestMaster() {
-    return latestMaster;
-  }
-
   long lastMessage() {
     return lastMessage.get();
-  }
-
-  long lastPublished() {
-    return lastPublished.get();
-  }
-
-  long lastUntracked() {
-    return lastUntracked.get();
   }
 
   long lastChange(int key) {
@@ -105,7 +72,12 @@ public final class LastWriteTimes {
 
   /** Returns the time that applies to all reads of this thread, whatever their keys. */
   long seenBy(int thread) {
-    return later(threads.get(slot(thread)), lastMessage.get());
+    return later(usedBy(thread), lastMessage.get());
+  }
+
+  /** Returns when this thread itself last used the master. */
+  long usedBy(int thread) {
+    return threads.get(slot(thread));
   }
 
   /** Merges in the times that another client of the same master has recorded. */
@@ -116,8 +88,6 @@ public final class LastWriteTimes {
     }
     anything.accumulateAndGet(other.anything.get(), LastWriteTimes::later);
     lastMessage.accumulateAndGet(other.lastMessage.get(), LastWriteTimes::later);
-    lastPublished.accumulateAndGet(other.lastPublished.get(), LastWriteTimes::later);
-    lastUntracked.accumulateAndGet(other.lastUntracked.get(), LastWriteTimes::later);
   }
 
   private static void raise(AtomicLongArray all, int slot, long next) {
@@ -127,7 +97,7 @@ public final class LastWriteTimes {
     }
   }
 
-  private static long recordable(long nanos) {
+  static long recordable(long nanos) {
     return nanos == NEVER ? 1 : nanos;
   }
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.Routes;
 import io.github.jedisfailover.internal.client.execution.stats.ReadCounts;
@@ -80,6 +81,19 @@ public final class MasterSilence {
     return isSilent();
   }
 
+  /** Has the master probed soon, unless it sends something. */
+  void expectReply() {
+    Lane master = routes.master();
+    if (master != null) {
+      master.pool().evidence().expectReply(clock.nanos());
+    }
+  }
+
+  /** Returns whether the master has failed, and is not only slow. */
+  boolean isDown() {
+    return DurabilityGuard.isMasterDown(routes.table());
+  }
+
   /**
    * Returns whether the master is missing, or unresponsive for another reason than this client's
    * own read.
@@ -96,8 +110,8 @@ public final class MasterSilence {
       silentSince = silent ? clock.nanos() | 1 : 0;
     } else if (silent && clock.nanos() - since >= LOG_AFTER_NANOS && !logged.getAndSet(true)) {
       log.info(
-          "[{}] master {} does not answer reads. Reads continue on replicas and may miss recent"
-              + " writes",
+          "[{}] master {} does not answer reads. Reads continue on replicas and may miss"
+              + " unreplicated writes",
           client,
           master.address());
     }

@@ -23,8 +23,9 @@ public final class SessionState implements ReadRequirement {
    * @param written whether this session wrote itself
    * @param nanos its last write, or when it took the token
    * @param position the token's, {@code null} without one or after a write
+   * @param replicated whether replicas have acknowledged all of that
    */
-  private record Mark(boolean written, long nanos, Position position) {}
+  private record Mark(boolean written, long nanos, Position position, boolean replicated) {}
 
   /**
    * @param position where another session was, {@code null} to begin with nothing
@@ -32,13 +33,33 @@ public final class SessionState implements ReadRequirement {
   public SessionState(MonotonicClock clock, Position position) {
     this.clock = clock;
     // Whoever made the token wrote before we got it: what the master has now includes it.
-    this.mark = new AtomicReference<>(new Mark(false, clock.nanos(), position));
+    this.mark = new AtomicReference<>(new Mark(false, clock.nanos(), position, false));
   }
 
   /** A write has ended, well or not. */
   public void wrote() {
-    Mark now = new Mark(true, clock.nanos(), null);
-    mark.updateAndGet(known -> known.written() && known.nanos() - now.nanos() > 0 ? known : now);
+    wrote(0, false);
+  }
+
+  /**
+   * Works like {@link #wrote()} for a call that began at this time.
+   *
+   * @param replicated whether replicas have its writes, and so all earlier ones
+   */
+  public void wrote(long start, boolean replicated) {
+    long now = clock.nanos();
+    mark.updateAndGet(
+        known ->
+            new Mark(
+                true,
+                known.written() && known.nanos() - now > 0 ? known.nanos() : now,
+                null,
+                replicated && (known.replicated() || known.nanos() - start < 0)));
+  }
+
+  /** Whether a strong read sees the session's writes without the master's offset. */
+  boolean isReplicated() {
+    return mark.get().replicated();
   }
 
   /** A connection of the master is lent: what it writes, and when, cannot be seen. */

@@ -7,13 +7,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Shares the {@link LastWriteTimes} among all clients in this JVM that use the same master, so that
+ * Shares the {@link MasterEvents} among all clients in this JVM that use the same master, so that
  * each client reads the writes of the others. Two groups that use one address in succession may
  * share an instance, which only makes their reads stricter. Thread-safe.
  */
 @NullMarked
 final class SharedWriteTimes {
-  private static final Map<NodeAddress, WeakReference<LastWriteTimes>> BY_MASTER =
+  private static final Map<NodeAddress, WeakReference<MasterEvents>> BY_MASTER =
       new ConcurrentHashMap<>();
 
   private SharedWriteTimes() {}
@@ -21,10 +21,10 @@ final class SharedWriteTimes {
   /**
    * @param own becomes the shared instance if this master has none yet
    */
-  static LastWriteTimes of(NodeAddress master, LastWriteTimes own) {
+  static MasterEvents of(NodeAddress master, MasterEvents own) {
     BY_MASTER.values().removeIf(known -> known.get() == null);
     while (true) {
-      LastWriteTimes known =
+      MasterEvents known =
           BY_MASTER
               .compute(
                   master,

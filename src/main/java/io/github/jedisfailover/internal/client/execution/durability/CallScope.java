@@ -1,13 +1,14 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.GroupName;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.client.routing.limits.LimitRule;
 import io.github.jedisfailover.internal.client.routing.limits.Patience;
@@ -28,9 +29,9 @@ import redis.clients.jedis.CommandArguments;
 /** The settings and services of a client or view that a durable write needs. */
 @NullMarked
 public interface CallScope {
-  Supplier<FailoverConfig> settings();
+  Supplier<ResolvedConfig> settings();
 
-  FailoverConfig config();
+  ResolvedConfig config();
 
   MonotonicClock clock();
 
@@ -41,6 +42,9 @@ public interface CallScope {
   RouteSource routes();
 
   DurabilityGuard writes();
+
+  /** Learns which writes the replicas have acknowledged. */
+  CommandListener following();
 
   /** Receives each node at which a call has failed. Never blocks. */
   Consumer<NodeAddress> trouble();
@@ -58,7 +62,7 @@ public interface CallScope {
 
   /** Returns the rule for the time limits of an attempt under the current settings. */
   default LimitRule limitRule() {
-    FailoverConfig config = config();
+    ResolvedConfig config = config();
     return new LimitRule(
         config.callTimeout().toNanos(),
         config.clientConfig().getSocketTimeoutMillis(),

@@ -13,9 +13,9 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Sends the commands of one attempt of a durable write, appends {@code WAIT} to their packet, and
- * reads the replies. Routed commands, pipelines and transactions use it instead of the connection.
- * The last reply is returned only after {@code WAIT} has replied too.
+ * Sends the commands of one attempt of a durable write, appends the query of the offset to their
+ * packet, and reads the replies. Routed commands, pipelines and transactions use it instead of the
+ * connection.
  *
  * <p>All outstanding replies must be received before a further command is sent. Not thread-safe.
  */
@@ -26,8 +26,8 @@ public final class DurableExchange {
   private int outstanding;
   private boolean flushed;
   private boolean writeQueued; // A write is waiting for its EXEC.
-  private boolean waitDue;
-  private boolean waitSent;
+  private boolean checksDue;
+  private boolean checksSent;
 
   DurableExchange(DurableWrite write, NodeConnection connection) {
     this.write = write;
@@ -49,24 +49,29 @@ public final class DurableExchange {
     if (connection.leftovers().isQueueing()) {
       writeQueued |= isWrite;
     } else {
-      waitDue |= isWrite || writeQueued && command.getCommand() == Protocol.Command.EXEC;
+      checksDue |= isWrite || writeQueued && command.getCommand() == Protocol.Command.EXEC;
       writeQueued = false;
     }
   }
 
+  /** Takes a command of the open transaction that was sent before this exchange began. */
+  public void queuedEarlier(CommandArguments command) {
+    writeQueued |= write.register(command);
+  }
+
   /** Flushes the buffer if necessary and returns the next reply, or throws it if it is an error. */
   public @Nullable Object receive() {
-    if (waitDue) {
-      waitDue = false;
+    if (checksDue) {
+      checksDue = false;
       write.sendChecks(connection);
-      waitSent = true;
+      checksSent = true;
     }
     Object reply = read();
     outstanding--;
-    if (waitSent) {
+    if (checksSent) {
       write.replied(reply);
       if (outstanding == 0) {
-        waitSent = false;
+        checksSent = false;
         write.receiveChecks(connection);
       }
     }

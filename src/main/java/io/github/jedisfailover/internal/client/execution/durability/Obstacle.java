@@ -13,6 +13,8 @@ public record Obstacle(Kind kind, String text) {
   public enum Kind {
     /** It may end at any moment, so a write waits. */
     TEMPORARY,
+    /** It may end at any moment, but {@code copyTimeout} or a lasting refusal ends the wait. */
+    TIMED_OUT,
     /** A setting of the client or the monitors must change. */
     CONFIGURATION,
     /** The client's user needs another ACL permission. */

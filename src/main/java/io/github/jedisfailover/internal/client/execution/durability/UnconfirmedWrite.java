@@ -19,7 +19,7 @@ public record UnconfirmedWrite(String why, int acknowledged, @Nullable RuntimeEx
     this(why, -1, cause);
   }
 
-  /** Describes a write for which {@code WAIT} returned no number of replicas. */
+  /** Describes a write whose offset is unknown, or missing on the current master. */
   static UnconfirmedWrite unacknowledged(@Nullable RuntimeException cause) {
     return new UnconfirmedWrite(
         "the master replied, but it is unknown whether any replica acknowledged the write", cause);

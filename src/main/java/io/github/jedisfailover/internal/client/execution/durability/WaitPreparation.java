@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +27,12 @@ public final class WaitPreparation {
 
   private final String name;
   private final MarkerCommands markers;
-  private final MasterOffsets offsets;
   private final Deadline deadline;
   private @Nullable Position demotedAt; // Where the writes of a demoted master have ended.
 
-  WaitPreparation(String name, MarkerCommands markers, MasterOffsets offsets, Deadline deadline) {
+  WaitPreparation(String name, MarkerCommands markers, Deadline deadline) {
     this.name = name;
     this.markers = markers;
-    this.offsets = offsets;
     this.deadline = deadline;
   }
 
@@ -95,7 +94,8 @@ public final class WaitPreparation {
   }
 
   private JedisConnectionException demotion(NodePool master, NodeConnection connection) {
-    demotedAt = offsets.askDemoted(connection);
+    connection.ask(ReplicationInfo.QUESTION);
+    demotedAt = MasterOffset.of(connection.questions().replyWithin(0)).position();
     String text = master.address() + " has become a replica";
     return demotedAt == null
         ? new JedisConnectionException(text)

@@ -1,14 +1,15 @@
 package io.github.jedisfailover.internal.client.execution.marking;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.ServerIdentity.Instance;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerDatabase;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.RawableFactory;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -36,18 +38,28 @@ public final class MarkerKeys {
 
   private static final int NAME_DIGITS = 16;
 
-  private final FailoverConfig config;
+  /** A call spends at most a quarter of its time on waiting for the choice of a database. */
+  private static final int WAIT_SHARE = 4;
+
+  private final ResolvedConfig config;
   private final MonotonicClock clock;
   private final MarkerCleanup cleanup;
+  private final DatabaseSurvey databases;
   private final CreationTurns turns;
   private final Set<ServerError> warned = ConcurrentHashMap.newKeySet();
   private volatile @Nullable MarkerKey current;
   private volatile CreationPause pause = CreationPause.NONE;
+  private volatile String withoutScripts = ""; // The run ID of a process that has rejected them.
 
-  public MarkerKeys(FailoverConfig config, MonotonicClock clock, MarkerCleanup cleanup) {
+  public MarkerKeys(
+      ResolvedConfig config,
+      MonotonicClock clock,
+      MarkerCleanup cleanup,
+      DatabaseSurvey databases) {
     this.config = config;
     this.clock = clock;
     this.cleanup = cleanup;
+    this.databases = databases;
     turns = new CreationTurns(clock);
   }
 
@@ -91,10 +103,15 @@ public final class MarkerKeys {
   }
 
   private boolean needsNewKey(@Nullable MarkerKey key, Instance instance, long now) {
-    return (key == null || key.isOld(now))
+    return (key == null || key.isOld(now) || isMisplaced(key))
         && !pause.holds(instance.runId(), now)
         && !cleanup.isClosed()
         && supportsMarkers(instance);
+  }
+
+  private boolean isMisplaced(MarkerKey key) {
+    MarkerDatabase wanted = databases.database();
+    return wanted != null && !wanted.equals(key.database()) && !withoutScripts.equals(key.runId());
   }
 
   private boolean needsNewKey(Instance instance, long deadline) {
@@ -140,40 +157,55 @@ public final class MarkerKeys {
       return;
     }
     String runId = instance.runId();
+    MarkerDatabase database =
+        withoutScripts.equals(runId)
+            ? MarkerDatabase.OWN
+            : databases.awaitDatabase((deadline - clock.nanos()) / WAIT_SHARE);
+    JedisDataException error = createIn(database, instance, server, deadline);
+    if (error != null && !database.isOwn() && !MarkerCleanup.isTemporary(error)) {
+      log.debug("[{}] cannot keep the marker key in {}", config.clientName(), database, error);
+      withoutScripts = runId;
+      error = createIn(MarkerDatabase.OWN, instance, server, deadline);
+    }
+    if (error != null) {
+      failed(runId, error);
+    }
+  }
+
+  /** Returns the server's first error, or null. */
+  private @Nullable JedisDataException createIn(
+      MarkerDatabase database, Instance instance, OwnCommands server, long deadline) {
+    String runId = instance.runId();
     String name = config.retryWritesKeyPrefix() + Entropy.id().substring(0, NAME_DIGITS);
     // The server may create the key although its reply is lost.
-    register(name, runId, 0, deadline);
+    register(name, database, runId, 0, deadline);
     List<?> replies =
         server.run(
             List.of(
-                new CommandArguments(Command.SET)
-                    .add(name)
-                    .add("")
-                    .add("PX")
-                    .add(MarkerKey.TTL_MILLIS),
+                database.create(name, MarkerKey.TTL_MILLIS),
                 // This command changes nothing, and tests the permission for markers.
-                new CommandArguments(Command.PEXPIREAT).add(name).add(1).add("GT"),
-                new CommandArguments(Command.PEXPIRETIME).add(name)));
+                database.stamp(RawableFactory.from(name), 1),
+                database.expiry(name)));
     if (replies.get(0) instanceof JedisDataException) {
       cleanup.forget(name);
     }
     for (Object reply : replies) {
       if (reply instanceof JedisDataException error) {
-        failed(runId, error);
-        return;
+        return error;
       }
     }
     if (needsNewKey(instance, deadline)) { // Another writer may have been faster.
-      adopt(name, runId, replies.get(2), deadline);
+      if (replies.get(2) instanceof Long base && base > 0) {
+        MarkerKey key = register(name, database, runId, base, deadline);
+        cleanup.audit(key);
+        current = key;
+      }
+      countCreation(runId);
     }
+    return null;
   }
 
-  private void adopt(String name, String runId, @Nullable Object expiry, long deadline) {
-    if (expiry instanceof Long base && base > 0) {
-      MarkerKey key = register(name, runId, base, deadline);
-      cleanup.audit(key);
-      current = key;
-    }
+  private void countCreation(String runId) {
     long now = clock.nanos();
     pause = pause.afterCreation(runId, now);
     if (pause.holds(runId, now)) {
@@ -181,9 +213,10 @@ public final class MarkerKeys {
     }
   }
 
-  private MarkerKey register(String name, String runId, long base, long deadline) {
+  private MarkerKey register(
+      String name, MarkerDatabase database, String runId, long base, long deadline) {
     long now = clock.nanos();
-    MarkerKey key = new MarkerKey(name, runId, base, now);
+    MarkerKey key = new MarkerKey(name, database, runId, base, now);
     key.reserve(runId, now, neededUntil(now, deadline));
     cleanup.add(key);
     return key;

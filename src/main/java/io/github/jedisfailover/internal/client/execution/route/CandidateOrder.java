@@ -106,10 +106,4 @@ public final class CandidateOrder {
   public int replicas() {
     return (int) lanes().stream().filter(Lane::isReplica).count();
   }
-
-  /** Returns how many replicas a read compares to find the highest offset after a master's exit. */
-  public int comparedReplicas() {
-    int preferred = replicas() - avoided.size();
-    return preferred > 0 ? preferred : avoided.size();
-  }
 }

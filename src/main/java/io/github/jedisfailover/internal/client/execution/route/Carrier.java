@@ -5,8 +5,6 @@ import org.jspecify.annotations.NullMarked;
 /**
  * How an attempt that is eligible for a shared connection reaches its node: on that connection, or
  * through {@link PoolUntilShared}.
- *
- * @param <T> the reply
  */
 @NullMarked
-public interface Carrier<T> {}
+public interface Carrier {}

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.route;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Deadline {
   private final MonotonicClock clock;
   private final TopologyView topology;
-  private final @Nullable Supplier<FailoverConfig> settings; // Null if the limit is fixed.
+  private final @Nullable Supplier<ResolvedConfig> settings; // Null if the limit is fixed.
   private final long fixedNanos;
   private long start;
 
@@ -28,7 +28,7 @@ public final class Deadline {
    * @param start when the call began
    */
   public Deadline(
-      MonotonicClock clock, TopologyView topology, Supplier<FailoverConfig> settings, long start) {
+      MonotonicClock clock, TopologyView topology, Supplier<ResolvedConfig> settings, long start) {
     this.clock = clock;
     this.topology = topology;
     this.settings = settings;
@@ -46,7 +46,7 @@ public final class Deadline {
   }
 
   /** Returns when a call must have a connection and have sent its command. */
-  public static long sendBy(FailoverConfig config, long start) {
+  public static long sendBy(ResolvedConfig config, long start) {
     return start + config.callTimeout().toNanos();
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.route;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -8,29 +9,32 @@ import org.jspecify.annotations.NullMarked;
 
 /** Supplies the client's current settings with the {@code callTimeout} of a view. Thread-safe. */
 @NullMarked
-public final class LimitedSettings implements Supplier<FailoverConfig> {
-  private final Supplier<FailoverConfig> client;
-  private final Function<FailoverConfig, Duration> limit;
+public final class LimitedSettings implements Supplier<ResolvedConfig> {
+  private final Supplier<ResolvedConfig> client;
+  private final Function<ResolvedConfig, Duration> limit;
   private volatile Derived cached;
 
-  private record Derived(FailoverConfig from, FailoverConfig limited) {}
+  private record Derived(ResolvedConfig from, ResolvedConfig limited) {}
 
   public LimitedSettings(
-      Supplier<FailoverConfig> client, Function<FailoverConfig, Duration> limit) {
+      Supplier<ResolvedConfig> client, Function<ResolvedConfig, Duration> limit) {
     this.client = client;
     this.limit = limit;
     cached = derive(client.get()); // This rejects an invalid limit at once.
   }
 
-  private Derived derive(FailoverConfig from) {
+  private Derived derive(ResolvedConfig from) {
     Duration own = limit.apply(from);
     return new Derived(
-        from, own.equals(from.callTimeout()) ? from : from.toBuilder().callTimeout(own).build());
+        from,
+        own.equals(from.callTimeout())
+            ? from
+            : from.with(draft -> draft.set(ClientSettings.CALL_TIMEOUT, own)));
   }
 
   @Override
-  public FailoverConfig get() {
-    FailoverConfig now = client.get();
+  public ResolvedConfig get() {
+    ResolvedConfig now = client.get();
     Derived known = cached;
     if (known.from() != now) {
       known = derive(now);

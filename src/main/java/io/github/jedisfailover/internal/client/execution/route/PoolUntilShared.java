@@ -12,11 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Supplies a pooled connection to a call whose shared connection is closed or being checked. If
  * that becomes ready while the call queues, the call starts again without having used an attempt.
- *
- * @param <T> the reply
  */
 @NullMarked
-public record PoolUntilShared<T>(SharedUse use) implements Carrier<T> {
+public record PoolUntilShared(SharedUse use) implements Carrier {
   /**
    * Works like {@link NodePool#borrow(Duration, BooleanSupplier)}, or throws {@link
    * NotMultiplexedException}.

@@ -6,9 +6,11 @@ import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.CallAbort;
 import io.github.jedisfailover.internal.base.jedis.ClientCalls;
 import io.github.jedisfailover.internal.client.execution.adapter.BorrowerDurableWrites;
+import io.github.jedisfailover.internal.client.execution.batch.UnconfirmedWrites;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CursorSteps;
+import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
@@ -18,6 +20,7 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import io.github.jedisfailover.internal.client.routing.limits.StallWait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -99,16 +102,8 @@ final class MasterLoan implements ClientCalls.Loan {
     return calls.converted(command, connection::executeCommand);
   }
 
-  /** Since Redis 7.2, {@code WAIT} covers only the writes of its own connection. */
   private void prepareWait(CommandArguments wait) {
-    calls.writes.requireAt(node, context);
-    if (!calls.writes.wereAllSentBy(registration)) {
-      context
-          .writes()
-          .waitCommand()
-          .prepare(wait, context.deadline(context.clock().nanos()))
-          .mark(node, connection, context.following().writeGeneration());
-    }
+    calls.writes.prepareWait(wait, connection, registration, context);
   }
 
   @Override
@@ -186,6 +181,17 @@ final class MasterLoan implements ClientCalls.Loan {
       queued = "MULTI".equals(name) || queued && !"DISCARD".equals(name);
     }
     return false;
+  }
+
+  @Override
+  public void outlastingStall(Runnable exchange) {
+    StallWait wait = WriteProtection.appliesTo(context) ? StallWait.REPLY : StallWait.NONE;
+    connection.timeouts().apply(context.limitRule().ofTransaction(context.clock().nanos(), wait));
+    try {
+      exchange.run();
+    } finally {
+      connection.endProtection();
+    }
   }
 
   @Override

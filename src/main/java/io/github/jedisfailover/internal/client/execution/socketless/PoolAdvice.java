@@ -14,32 +14,18 @@ public final class PoolAdvice {
 
   private final String client;
   private final AtomicBoolean ofSelect = new AtomicBoolean();
-  private final AtomicBoolean ofProtocol = new AtomicBoolean();
 
   public PoolAdvice(String client) {
     this.client = client;
   }
 
   void selected(int database, int configured) {
-    if (isFirst(ofSelect)) {
+    if (!ofSelect.get() && !ofSelect.getAndSet(true)) {
       log.warn(
           "[{}] a Jedis object has selected database {} instead of {}, so its calls are neither routed to replicas nor retried. Build one client for each database, and set its 'database'",
           client,
           database,
           configured);
     }
-  }
-
-  void keptResp3Structure(String command) {
-    if (isFirst(ofProtocol)) {
-      log.warn(
-          "[{}] the reply to {} has the structure of RESP3, which code for a JedisPool may not expect. Set 'protocol' to RESP2",
-          client,
-          command);
-    }
-  }
-
-  private static boolean isFirst(AtomicBoolean logged) {
-    return !logged.get() && !logged.getAndSet(true);
   }
 }

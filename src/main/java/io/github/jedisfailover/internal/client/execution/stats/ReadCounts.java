@@ -18,6 +18,7 @@ public final class ReadCounts {
   private volatile BooleanSupplier masterIsSilent = () -> false;
   private final LongAdder unproven = new LongAdder();
   private final LongAdder withoutReplica = new LongAdder();
+  private final LongAdder withoutWitness = new LongAdder();
 
   ReadCounts(FailoverMetrics metrics) {
     this.metrics = metrics;
@@ -28,7 +29,7 @@ public final class ReadCounts {
    */
   public String shortfall() {
     return masterIsSilent.getAsBoolean()
-        ? "The master does not answer reads. Replicas serve them and may miss recent writes."
+        ? "The master does not answer reads. Replicas serve them and may miss unreplicated writes."
         : "";
   }
 
@@ -40,25 +41,28 @@ public final class ReadCounts {
     all.increment();
   }
 
-  /**
-   * Counts a read that the master has served.
-   *
-   * @param passedOver whether a replica was skipped because it was not known to have caught up
-   */
-  public void atMaster(boolean passedOver) {
-    (passedOver ? unproven : withoutReplica).increment();
-    metrics.measured(FailoverMeter.MASTER_READS, 1, passedOver ? "no-proof" : "no-replica");
+  /** Counts a read that the master has served. */
+  public void atMaster(MasterReadCause cause) {
+    LongAdder count =
+        switch (cause) {
+          case NO_PROOF -> unproven;
+          case NO_REPLICA -> withoutReplica;
+          case NO_WITNESS, SLOW_WITNESS -> withoutWitness;
+        };
+    count.increment();
+    metrics.measured(FailoverMeter.MASTER_READS, 1, cause.tag());
   }
 
   @Override
   public String toString() {
     long reads = all.sum();
     return ("%d eligible for replicas; the master served %d because no replica was known to have"
-            + " caught up (%.0f %%) and %d because no replica answered")
+            + " caught up (%.0f %%), %d because a witness was missing or slow, and %d because no replica answered")
         .formatted(
             reads,
             unproven.sum(),
             100.0 * unproven.sum() / Math.max(1, reads),
+            withoutWitness.sum(),
             withoutReplica.sum());
   }
 }

@@ -33,6 +33,8 @@ final class CheckedWrites {
   /** Replies that were read before the borrower asked for them; a reply may be null. */
   private final Queue<@Nullable Object> early = new LinkedList<>();
 
+  private final ReplyMode replyMode = new ReplyMode();
+
   private boolean checksDue;
   private boolean queued; // A write waits for its EXEC.
   private boolean checksSent;
@@ -58,8 +60,15 @@ final class CheckedWrites {
    * @param inMulti whether the server will only queue it
    */
   void sends(CommandArguments command, boolean inMulti) {
+    String mode = ReplyMode.setBy(command);
+    if (checksDue && (!mode.isEmpty() || command.getCommand() == Command.MULTI)) {
+      connection.flush(); // A later check could have no reply, or become part of the transaction.
+    }
     while (checksSent) {
       early.add(receive());
+    }
+    if (replyMode.silences(mode)) {
+      return; // The borrower gets no acknowledgement.
     }
     boolean needsCheck = check.register(command);
     if (inMulti) {
@@ -69,14 +78,6 @@ final class CheckedWrites {
       queued = false;
     }
     outstanding.incrementAndGet();
-  }
-
-  /** Reads all outstanding replies, and keeps them until the borrower asks for them. */
-  void readAhead() {
-    connection.flush();
-    while (outstanding.get() > 0) {
-      early.add(receive());
-    }
   }
 
   /** Called before the output buffer is flushed. */
@@ -106,6 +107,9 @@ final class CheckedWrites {
       reply = socket.get();
     } catch (JedisDataException e) {
       reply = e;
+    }
+    if (outstanding.get() == 0) {
+      replyMode.replied();
     }
     long left = outstanding.updateAndGet(count -> Math.max(0, count - 1));
     if (checksSent) {

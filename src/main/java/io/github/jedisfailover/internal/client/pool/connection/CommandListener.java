@@ -21,6 +21,21 @@ public interface CommandListener {
    */
   void ended(CommandArguments command, @Nullable Object reply);
 
+  /** Works like {@link #ended}, but the caller waits for replicas, and reports the result. */
+  default void endedBeforeOffset(CommandArguments command, @Nullable Object reply) {
+    ended(command, reply);
+  }
+
+  /** Reports that replicas have everything that the master had at this time. */
+  default void replicated(long nanos) {}
+
+  /**
+   * Reports that no replica has acknowledged this thread's last writes.
+   *
+   * @param returned false if the caller gets an exception
+   */
+  default void unreplicated(boolean returned) {}
+
   /** Reports a command with an error or without a reply, although it may have run. */
   default void failed(CommandArguments command) {
     ended(command, null);

@@ -223,9 +223,19 @@ public final class NodeEvidence {
       writeErrorAt.put(kind, clock.nanos());
     }
     if (ServerError.mentionsMissingReplicas(error.getMessage())) {
-      long now = clock.nanos();
-      refusals.updateAndGet(before -> RefusalPeriod.including(before, now));
+      sawMissingReplicas();
     }
+  }
+
+  /**
+   * Records that the node refuses writes because of {@code min-replicas-to-write}.
+   *
+   * @return whether it has done so for too long for another retry
+   */
+  public boolean sawMissingReplicas() {
+    long now = clock.nanos();
+    RefusalPeriod period = refusals.updateAndGet(before -> RefusalPeriod.including(before, now));
+    return period != null && period.isLasting(now);
   }
 
   /** Returns whether this error continues a refusal of writes that is not worth a retry. */

@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.SharedCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -20,8 +23,17 @@ final class PendingCommands {
   private static final int MAX_WITH_VALUES = 64;
   private static final int SMALL_BYTES = 256;
 
+  /** The index of the first option of SET. */
+  private static final int SET_OPTIONS = 3;
+
   /** Replies are reported in groups of this size, while the server works on the later commands. */
   private static final int GROUP = 64;
+
+  /** A transaction retains whole commands up to half of this size, and then no large values. */
+  private static final int MOST_QUEUED_BYTES = 128 << 10;
+
+  /** Is reported instead of the further commands of a transaction, and is never sent. */
+  private static final CommandArguments ANY_CHANGE = new CommandArguments(Command.FLUSHDB);
 
   /** Takes the place of an error among the replies. */
   private static final Object ERROR = new Object();
@@ -30,10 +42,12 @@ final class PendingCommands {
   private final NodeEvidence evidence;
   private Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
+  private long queuedBytes;
   private boolean inMulti;
   private boolean held;
   private boolean keepsValues;
   private boolean muted;
+  private int beforeOffset; // How many of the oldest commands precede a query of the offset.
   private @Nullable List<@Nullable Object> unreported; // Null outside a batch.
 
   PendingCommands(CommandListener listener, NodeEvidence evidence) {
@@ -76,6 +90,11 @@ final class PendingCommands {
     }
   }
 
+  /** Notes that the borrower will wait until replicas have the effects of all pending commands. */
+  void offsetFollows() {
+    beforeOffset = sent.size();
+  }
+
   /** For a small command, a copy of its keys would save no memory. */
   private static boolean isSmall(CommandArguments command) {
     long bytes = 0;
@@ -92,6 +111,11 @@ final class PendingCommands {
     }
     CommandArguments keys = new CommandArguments(command.getCommand());
     command.getKeys().forEach(keys::key);
+    if (command.getCommand() == Command.SET && command.size() > SET_OPTIONS) {
+      keys.add(""); // The options show whether it takes a lock.
+      IntStream.range(SET_OPTIONS, command.size())
+          .forEach(option -> keys.add(CommandNames.at(command, option)));
+    }
     return keys;
   }
 
@@ -134,6 +158,8 @@ final class PendingCommands {
 
   private void report(@Nullable Object reply, CommandListener to) {
     CommandArguments command = sent.poll();
+    boolean awaited = beforeOffset > 0;
+    beforeOffset -= awaited ? 1 : 0;
     if (command == null) {
       listener.messageReceived();
     } else if (command.getCommand() == Command.MULTI) {
@@ -141,23 +167,40 @@ final class PendingCommands {
     } else if (inMulti && command.getCommand() == Command.DISCARD) {
       endOfMulti();
     } else if (inMulti && command.getCommand() == Command.EXEC) {
-      executed(reply);
+      executed(reply, awaited);
     } else if (inMulti) {
-      queued.add(command);
+      queue(command);
     } else if (reply == ERROR) {
       to.failed(command);
     } else {
-      evidence.succeeded(command);
+      succeeded(command, reply, awaited, to);
+    }
+  }
+
+  private void queue(CommandArguments command) {
+    if (queuedBytes <= MOST_QUEUED_BYTES) {
+      boolean fits = queuedBytes + SharedCommands.bytes(command) <= MOST_QUEUED_BYTES / 2;
+      CommandArguments kept = fits || isSmall(command) ? command : withoutValues(command);
+      queuedBytes += SharedCommands.bytes(kept);
+      queued.add(queuedBytes <= MOST_QUEUED_BYTES ? kept : ANY_CHANGE);
+    }
+  }
+
+  private void succeeded(
+      CommandArguments command, @Nullable Object reply, boolean awaited, CommandListener to) {
+    evidence.succeeded(command);
+    if (awaited) {
+      to.endedBeforeOffset(command, reply);
+    } else {
       to.ended(command, reply);
     }
   }
 
-  private void executed(@Nullable Object reply) {
+  private void executed(@Nullable Object reply, boolean awaited) {
     List<?> replies = reply instanceof List<?> all ? all : List.of();
     for (int i = 0; i < queued.size(); i++) {
       if (i < replies.size()) {
-        evidence.succeeded(queued.get(i));
-        listener.ended(queued.get(i), replies.get(i));
+        succeeded(queued.get(i), replies.get(i), awaited, listener);
       } else {
         listener.failed(queued.get(i));
       }
@@ -168,6 +211,7 @@ final class PendingCommands {
   private void endOfMulti() {
     inMulti = false;
     queued.clear();
+    queuedBytes = 0;
   }
 
   /** Reports all pending commands after the connection broke. They may have run. */
@@ -177,6 +221,10 @@ final class PendingCommands {
       unanswered(command, timedOut);
     }
     endOfMulti();
+    if (beforeOffset > 0) {
+      beforeOffset = 0;
+      listener.unreplicated(false); // It concerns the writes that already have their replies.
+    }
     while (!sent.isEmpty()) {
       unanswered(sent.remove(), timedOut);
     }

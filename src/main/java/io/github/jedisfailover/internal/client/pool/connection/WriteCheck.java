@@ -6,7 +6,7 @@ import redis.clients.jedis.CommandArguments;
 
 /**
  * Checks the writes on a connection that Jedis' own code drives. The check's commands, such as
- * {@code WAIT}, are sent in the packet of the writes, and their replies are read before the
+ * {@code INFO}, are sent in the packet of the writes, and their replies are read before the
  * borrower gets its last reply. Only the borrower's thread calls it.
  */
 @NullMarked

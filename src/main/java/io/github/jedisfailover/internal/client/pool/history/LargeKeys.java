@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.history;
 
 import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.SharedCommands;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ import redis.clients.jedis.CommandArguments;
  * <p>Two {@link KeyFilter}s are consulted, so a constant load can double their rate of mistakes.
  *
  * <p>A large reply for several keys may consist of small values. It therefore affects only calls of
- * the same command with a similar number of keys, at least one of which it has named.
+ * the same command with a similar number of keys, at least one of which it has named. Likewise, the
+ * large replies of a pipeline or transaction affect only others with a similar number of commands.
  */
 @NullMarked
 public final class LargeKeys {
@@ -41,16 +43,28 @@ public final class LargeKeys {
 
   /** Records the keys of this command. */
   public void add(CommandArguments command, long now) {
+    add(List.of(command), now);
+  }
+
+  /** Records the keys of commands that were sent together. */
+  public void add(List<CommandArguments> commands, long now) {
     KeyFilter keys = filterAt(now);
-    int[] hashes = SharedCommands.keyHashes(command);
-    int scope = scope(command, hashes.length);
-    for (int hash : hashes) {
-      keys.add(entry(scope, hash));
+    for (CommandArguments command : commands) {
+      int[] hashes = SharedCommands.keyHashes(command);
+      int scope = commands.size() > 1 ? scope(commands) : scope(command, hashes.length);
+      for (int hash : hashes) {
+        keys.add(entry(scope, hash));
+      }
     }
   }
 
   /** Returns whether a recent entry applies to this command. */
   public boolean concern(CommandArguments command, long now) {
+    return concern(List.of(command), now);
+  }
+
+  /** Returns whether a recent entry applies to these commands, or to one of them. */
+  public boolean concern(List<CommandArguments> commands, long now) {
     Generation recent = newest.get();
     if (recent == null) {
       return false;
@@ -59,12 +73,15 @@ public final class LargeKeys {
       newest.compareAndSet(recent, null);
       return false;
     }
-    int[] hashes = SharedCommands.keyHashes(command);
-    int scope = scope(command, hashes.length);
-    for (int hash : hashes) {
-      if (recent.contains(entry(ALL_COMMANDS, hash), now)
-          || scope != ALL_COMMANDS && recent.contains(entry(scope, hash), now)) {
-        return true;
+    for (CommandArguments command : commands) {
+      int[] hashes = SharedCommands.keyHashes(command);
+      int scope = scope(command, hashes.length);
+      for (int hash : hashes) {
+        if (recent.contains(entry(ALL_COMMANDS, hash), now)
+            || scope != ALL_COMMANDS && recent.contains(entry(scope, hash), now)
+            || commands.size() > 1 && recent.contains(entry(scope(commands), hash), now)) {
+          return true;
+        }
       }
     }
     return false;
@@ -86,6 +103,10 @@ public final class LargeKeys {
     return keys <= 1
         ? ALL_COMMANDS
         : KeyHashes.of(command.getCommand()) * Integer.SIZE + Integer.numberOfLeadingZeros(keys);
+  }
+
+  private static int scope(List<CommandArguments> batch) {
+    return -Integer.numberOfLeadingZeros(batch.size());
   }
 
   private static long entry(int scope, int keyHash) {

@@ -183,6 +183,11 @@ public final class FairLoans<T> {
     return line.longestWaitNanos();
   }
 
+  /** Returns whether a caller queues, in constant time. */
+  public boolean hasWaiters() {
+    return !line.isEmpty();
+  }
+
   /** How many wait for a place. */
   public int waiting() {
     return line.length();

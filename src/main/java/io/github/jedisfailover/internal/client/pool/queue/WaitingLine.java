@@ -219,6 +219,11 @@ final class WaitingLine {
     return first == null ? 0 : clock.nanos() - first;
   }
 
+  /** Unlike {@link #length}, this takes constant time. */
+  boolean isEmpty() {
+    return !places.hasQueuedThreads();
+  }
+
   int length() {
     return places.getQueueLength();
   }

@@ -27,30 +27,17 @@ public record LimitRule(
   /** Stands in for the timeout of a socket that has none. */
   private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;
 
+  /** Returns the limits of a transaction, whose connection keeps its configured timeouts. */
+  public TimeLimits ofTransaction(long start, StallWait wait) {
+    return new TimeLimits(0, 0, 0, 0, stallEnd(start, wait), 0, 0, false);
+  }
+
   /**
    * Returns the limits of an attempt.
    *
    * @param start when its call began
    */
   public TimeLimits of(long start, long now, Patience patience, StallWait wait) {
-    return of(start, now, patience, wait, 0);
-  }
-
-  /**
-   * Returns the limits of a multiplexed write whose batch waits for replicas.
-   *
-   * @param batchNanos how long that can take. The write must be sent this long before its deadline.
-   */
-  public TimeLimits ofBatched(long start, long now, StallWait wait, long batchNanos) {
-    return of(start, now, Patience.NONE, wait, batchNanos);
-  }
-
-  /** Returns the limits of a transaction, whose connection keeps its configured timeouts. */
-  public TimeLimits ofTransaction(long start, StallWait wait) {
-    return new TimeLimits(0, 0, 0, 0, stallEnd(start, wait), 0, 0, false);
-  }
-
-  private TimeLimits of(long start, long now, Patience patience, StallWait wait, long batchNanos) {
     long deadline = start + callNanos;
     int left = leftMillis(now - start);
     int each = shorter(left, failFastMillis);
@@ -58,9 +45,9 @@ public record LimitRule(
     boolean probed = patience.awaitsProbe();
     int silence = shorter(probed ? 0 : forReply, failFastMillis);
     long socketNanos = socketMillis == 0 ? FOR_EVER_NANOS : socketMillis * MILLI;
-    boolean hurried = limited || left > 0 && left * MILLI < socketNanos && batchNanos == 0;
+    boolean hurried = limited || left > 0 && left * MILLI < socketNanos;
     return new TimeLimits(
-        deadline - batchNanos,
+        deadline,
         shorter(probed ? 0 : patience.millis(), each),
         shorter(silence, each),
         probed ? forReply : 0,

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.routing.retry;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
@@ -20,10 +19,8 @@ public final class ContinuedPop {
    * @param mayStillRun whether the pop has timed out at a node that is still the master. That node
    *     could take a second element when it wakes.
    */
-  public static boolean isRetried(
-      CommandArguments command, FailoverConfig config, boolean mayStillRun) {
+  public static boolean isRetried(CommandArguments command, boolean mayStillRun) {
     return !mayStillRun
-        && config.continuesSpringPops()
         && CommandTraits.has(command, Trait.BLOCKING_POP)
         && !CommandNames.name(command).equals("XREADGROUP");
   }

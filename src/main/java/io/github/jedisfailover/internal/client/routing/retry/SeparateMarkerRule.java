@@ -5,8 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Decides whether a write must wait for the reply to its marker, and how many replicated writes fit
- * into one batch.
+ * Decides whether a write must wait for the reply to its marker.
  *
  * <p>Valkey 9 parses commands ahead. If it has received only a part of the command behind a paused
  * one, it does not resume that command after the pause (valkey-io/valkey#4531). A marker would put
@@ -17,14 +16,8 @@ public final class SeparateMarkerRule {
   /** Jedis sends this much in one packet: its buffer, without the header of a command. */
   private static final int PACKET_BYTES = 8192 - 8;
 
-  /** An upper bound for the commands that follow a replicated write, up to {@code WAIT}. */
+  /** An upper bound for the query that follows a replicated write. */
   private static final int CHECK_BYTES = 512;
-
-  /** An upper bound for a marker with the longest prefix. */
-  private static final int MARKER_BYTES = 200;
-
-  /** The limit for the writes of a replicated batch, which must arrive in one packet. */
-  public static final int BATCH_BYTES = PACKET_BYTES - CHECK_BYTES - MARKER_BYTES;
 
   private SeparateMarkerRule() {}
 

@@ -209,11 +209,10 @@ public record FailureTable(
 
   /** With {@code restartGrace}, the operator prefers to wait for the master's return. */
   public boolean isStopping() {
-    boolean awaited = settings.restartGraceMillis() > 0 && settings.copies() == 0;
     return master.stopping()
         && departures.handover()
         && departures.endedMaster()
-        && !awaited
+        && !settings.awaitsRestart()
         && !isSilent();
   }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * @param silentMillis how long a valid reply has been due, also under earlier leaders
  * @param errorMillis the time since the last error reply, such as {@code BUSY}
  * @param watchedMillis how long this leader has watched the master
- * @param ageMillis how long the node is known to have been the master
+ * @param ageMillis how long ago a failover may have made the node the master
  */
 @NullMarked
 public record HangRule(long silentMillis, long errorMillis, long watchedMillis, long ageMillis) {

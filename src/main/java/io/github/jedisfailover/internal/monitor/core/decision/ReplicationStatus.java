@@ -90,7 +90,7 @@ public record ReplicationStatus(
     return info.linkUp() && other.address.equals(upstream);
   }
 
-  boolean isStale() {
+  public boolean isStale() {
     return !isMaster() && record.member(info.runId()).filter(GroupRecord.Member::stale).isPresent();
   }
 
@@ -185,9 +185,13 @@ public record ReplicationStatus(
     return !lostOffset && (member == null || position() < snapshot.position());
   }
 
-  /** A master that restarted from a snapshot, or was promoted, counts where it branched off. */
+  /**
+   * A master that restarted from a snapshot, or was promoted, counts where it branched off. That
+   * also holds after a monitor has detached it.
+   */
   private boolean hasBranched() {
-    return isMaster() && !data().former().isEmpty() && !isOnRecordedId();
+    boolean wasMaster = isDetached() && info.linkDownSeconds() < 0 && hasRecordedId();
+    return (isMaster() || wasMaster) && !data().former().isEmpty() && !isOnRecordedId();
   }
 
   private String positionId() {

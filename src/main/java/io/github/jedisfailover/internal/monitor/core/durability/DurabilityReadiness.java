@@ -28,7 +28,7 @@ public final class DurabilityReadiness {
    * Adds remarks as described in {@link Readiness}. Every monitor can do this, not only a leader.
    */
   public static void addTo(List<String> obstacles, List<String> limits, CoreState s, Group g) {
-    int copies = g.settings.copies();
+    int copies = g.defaultCopies.isApplied() && !g.countsCopies() ? 0 : g.settings.copies();
     if (copies > 0) {
       StreamReaderRule.addTo(limits, g);
     }
@@ -52,7 +52,7 @@ public final class DurabilityReadiness {
       }
       return;
     }
-    String obstacle = SyncReplicaJoinRule.obstacle(g);
+    String obstacle = DefaultCopiesRule.obstacle(g);
     if (!obstacle.isEmpty()) {
       String why =
           obstacle.equals(ProtocolText.COPIES_UNREPORTED)
@@ -96,17 +96,29 @@ public final class DurabilityReadiness {
     return "acknowledged writes may exist only on %s. %s%s".formatted(missing, unproven, remedy);
   }
 
-  /** A node that restarts proves nothing, but the operator can then choose its data. */
+  /** A node that restarts proves nothing, but the monitors or the operator can choose its data. */
   private static String recovery(CoreState s, Group g) {
-    List<NodeAddress> absent =
-        g.nodes().stream()
-            .filter(n -> n.member() && !answers(s, g, n) && !g.seeds.isFormer(n.address()))
-            .map(WatchedNode::address)
-            .toList();
-    return absent.isEmpty()
+    List<NodeAddress> absent = absentMembers(s, g);
+    if (!absent.isEmpty()) {
+      return "Restore %s, which may have these writes. If clients still wait, %s"
+          .formatted(absent, Readiness.SETTLE);
+    }
+    return g.settings.isStrict()
         ? "To resume writes, " + Readiness.SETTLE
-        : "Restore %s, which may have these writes. If clients still wait, %s"
-            .formatted(absent, Readiness.SETTLE);
+        : "The monitors choose the best data once all nodes have loaded theirs. If clients still wait, "
+            + Readiness.SETTLE;
+  }
+
+  private static List<NodeAddress> absentMembers(CoreState s, Group g) {
+    return g.nodes().stream()
+        .filter(n -> n.member() && !answers(s, g, n) && !g.seeds.isFormer(n.address()))
+        .map(WatchedNode::address)
+        .toList();
+  }
+
+  /** Whether {@link RecoveryRule} would let this monitor choose the master. */
+  static boolean reachesAllMembers(CoreState s, Group g) {
+    return !g.settings.isStrict() && absentMembers(s, g).isEmpty();
   }
 
   /** A master that has restarted is marked as down although it answers. */
@@ -155,20 +167,20 @@ public final class DurabilityReadiness {
     return missing;
   }
 
-  /** Whether the replica has never synchronized, so that a failover can do without its data. */
+  /** Whether a failover can do without the data of a replica that has not caught up. */
   private static boolean hasNoWritesOfItsOwn(CoreState s, Group g, @Nullable WatchedNode r) {
     if (r == null || !r.usable() || !r.isKnownProcess()) {
       return false;
     }
-    // The last INFO of a linked replica may be older than the bound.
-    return CaughtUpRule.unsynchronizedSince(s, g, r, r.info()).stream()
-        .anyMatch(
-            bound ->
-                usableReplicas(g)
-                    .anyMatch(
-                        other ->
-                            other.follows(g.master().address())
-                                || other.info().data().covers(bound)));
+    String id = g.attachments().replicationId;
+    long limit = AcknowledgedOffsetRule.limit(s, g, r, r.info(), id);
+    // The last INFO of a linked replica may be older than the limit.
+    return limit != AcknowledgedOffsetRule.UNBOUNDED
+        && usableReplicas(g)
+            .anyMatch(
+                other ->
+                    other.follows(g.master().address())
+                        || g.lineage.position(other.info().data(), id) >= limit);
   }
 
   private static Stream<WatchedNode> usableReplicas(Group g) {

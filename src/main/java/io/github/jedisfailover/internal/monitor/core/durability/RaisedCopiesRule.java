@@ -14,8 +14,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RaisedCopiesRule {
-  /** The clients get this time to learn the new value. Until then they use the previous one. */
-  private static final long CLIENTS_MILLIS = 10_000;
+  /**
+   * The clients get this time to learn the new value. With node election, a client that has heard
+   * nothing for half of it waits for every replica.
+   */
+  static final long CLIENTS_MILLIS = 10_000;
 
   private RaisedCopiesRule() {}
 

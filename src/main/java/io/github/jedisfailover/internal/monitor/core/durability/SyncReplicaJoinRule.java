@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
+import io.github.jedisfailover.internal.monitor.core.state.SettleEpochs;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet.JoinRequest;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
@@ -62,7 +63,11 @@ public final class SyncReplicaJoinRule {
     for (CoreAction action : s.actions) {
       Target.Redis target = targetOf(action);
       Group g = target == null ? null : s.groups.get(target.master());
-      if (g != null && g.countsCopies() && !agreed.contains(action)) {
+      if (target != null
+          && g != null
+          && g.countsCopies()
+          && !agreed.contains(action)
+          && AcknowledgingMembers.include(s, g, target.address())) {
         commands.add(action);
       }
     }
@@ -147,16 +152,29 @@ public final class SyncReplicaJoinRule {
     SyncReplicaSet a = g.attachments();
     boolean ours =
         a.nodes.contains(node) && g.election.leaderEpoch() <= g.configEpoch() && !s.diskFails;
-    if ((ours ? 1 : 0) + request.agreed.size() < s.majority(g)) {
+    if ((ours ? 1 : 0) + request.agreed.size() >= s.majority(g)) {
+      a.agreed.add(node);
+      a.refusedSince = Times.NEVER;
+    } else if (!ours || request.command == null || !isSettledByMinority(g)) {
       return;
     }
     a.pending.remove(node);
-    a.agreed.add(node);
-    a.refusedSince = Times.NEVER;
     if (request.command != null && isStillValid(g, node, request)) {
       agreed.add(request.command);
       s.act(request.command);
     }
+  }
+
+  /**
+   * Whether an operator has chosen the master while no majority of the voters is reachable. Default
+   * writes need a replica, so the choice would otherwise not restore them. The other voters are
+   * asked about the replica when they return.
+   */
+  private boolean isSettledByMinority(Group g) {
+    long reachable = 1 + g.opinions.keySet().stream().filter(peer -> peer.link.up()).count();
+    return g.defaultCopies.isApplied()
+        && SettleEpochs.is(g.configEpoch())
+        && reachable < s.majority(g);
   }
 
   private boolean isStillValid(Group g, NodeAddress node, JoinRequest request) {
@@ -194,7 +212,9 @@ public final class SyncReplicaJoinRule {
     SyncReplicaSet a = g.attachments();
     if (g.countsCopies() && !g.failingOver() && g.master().reportsMaster() && !g.master().sDown()) {
       for (NodeAddress node : connectedReplicas(s, g)) {
-        if (!a.agreed.contains(node) && !a.pending.containsKey(node)) {
+        if (!a.agreed.contains(node)
+            && !a.pending.containsKey(node)
+            && AcknowledgingMembers.include(s, g, node)) {
           ask(g, node, null);
         }
       }
@@ -216,7 +236,9 @@ public final class SyncReplicaJoinRule {
     for (WatchedNode r : g.replicas.values()) {
       boolean follows =
           r.link.up() && !r.reportsMaster() && target.address().equals(r.reportedMaster());
-      if (r.member() && (follows || listed.contains(r.address()))) {
+      if (r.member()
+          && (follows || listed.contains(r.address()))
+          && AcknowledgingMembers.include(s, g, r.address())) {
         g.attachments().nodes.add(r.address());
       }
     }
@@ -231,6 +253,7 @@ public final class SyncReplicaJoinRule {
     for (NodeAddress listed : g.master().info().replicas()) {
       WatchedNode n = g.node(g.known(s.names, listed));
       if (n != null
+          && !DefaultCopiesRule.isUncounted(g, n)
           && !AddressAliasRule.isTranslated(g, n, s.now)
           && !StreamReaderRule.isIgnored(s, g, n.address())) {
         connected.add(n.address());

@@ -24,7 +24,8 @@ public final class TakeoverRule {
         s.departures.earlyRetry()
             && leaderWaits
             && !g.election.leader().equals(s.myId)
-            && DurabilityReadiness.reachesEnoughReplicas(s, g);
+            && (DurabilityReadiness.reachesEnoughReplicas(s, g)
+                || DurabilityReadiness.reachesAllMembers(s, g));
     if (!able) {
       g.election.recordUnableToLead(s.now);
     }

@@ -326,7 +326,7 @@ public final class ReadinessRule {
     }
     boolean possible =
         g.countsCopies()
-            ? members.stream().anyMatch(WatchedNode::obeys)
+            ? members.stream().anyMatch(WatchedNode::obeys) && !ZeroPriorityRule.forbidsFailover(g)
             : masters.table(g).replacement().isPresent();
     return possible
         ? Optional.empty()

@@ -14,6 +14,9 @@ import java.util.List;
 
 /** Points the other replicas at the one that was promoted, {@code parallel-syncs} at a time. */
 final class ReconfRule {
+  /** How long the promoted node may be silent, and how long a last synchronization is awaited. */
+  private static final long PATIENCE_MILLIS = 1_000;
+
   private final CoreState s;
 
   ReconfRule(CoreState state) {
@@ -24,25 +27,62 @@ final class ReconfRule {
     List<WatchedNode> others =
         g.replicas.values().stream()
             .filter(r -> r.member() && r != g.failover().promoted() && isOurs(g, r) && isKnown(r))
-            .sorted(Comparator.comparing(WatchedNode::address))
+            .sorted(order(g))
             .toList();
-    if (hasLostPromoted(g)) {
+    if (hasLostPromoted(g) || mayHaveFailed(g)) {
       // It is judged as the master before anybody follows it.
       g.failover().enter(Phase.UPDATE_CONFIG, s.now);
       return;
     }
     others.forEach(r -> giveUpOnSilent(g, r));
-    long running = others.stream().filter(g.failover()::isReconfiguring).count();
+    long running = others.stream().filter(r -> countsAsRunning(g, r)).count();
     for (WatchedNode r : others) {
       if (running >= g.settings.parallelSyncs()) {
         break;
       }
       if (mayPoint(g, r)) {
         point(g, r, "+slave-reconf-sent");
-        running++;
+        running += countsAsRunning(g, r) ? 1 : 0;
       }
     }
     endReconfiguration(g, others);
+  }
+
+  /** With {@code copies}, a silent replica must not delay the others, because writes need them. */
+  private boolean countsAsRunning(Group g, WatchedNode r) {
+    return g.failover().isReconfiguring(r) && !(g.countsCopies() && r.isAbsent(s.now));
+  }
+
+  /**
+   * With {@code copies}, writes wait for the first replicas. Those with the highest offsets are the
+   * least likely to need a full resynchronization.
+   */
+  private static Comparator<WatchedNode> order(Group g) {
+    return Comparator.<WatchedNode>comparingLong(
+            r -> g.countsCopies() && r.info() != null ? -r.info().data().offset() : 0)
+        .thenComparing(WatchedNode::address);
+  }
+
+  /**
+   * The rules for a failed master apply to the promoted node only after the failover, so the first
+   * sign of trouble ends it. {@link ReplicaRule} attaches the remaining replicas.
+   */
+  private boolean mayHaveFailed(Group g) {
+    WatchedNode promoted = g.failover().promoted();
+    long heardAt = Math.max(promoted.infoAt(), g.failover().phaseSince());
+    boolean silent = s.repliesReadAt() - heardAt > PATIENCE_MILLIS;
+    return s.departures.leavesDeadPromoted() && (!promoted.link.up() || silent);
+  }
+
+  /**
+   * A synchronization can take minutes, and is awaited only to start the next one. A monitor among
+   * Sentinels keeps their sequence of events.
+   */
+  private boolean awaitsOnlySynchronization(Group g, List<WatchedNode> outstanding) {
+    return s.departures.leavesDeadPromoted()
+        && !s.discovers
+        && s.now - g.failover().phaseSince() > PATIENCE_MILLIS
+        && outstanding.stream().allMatch(r -> g.failover().reconf(r) == Reconf.IN_PROGRESS);
   }
 
   /** A node that has not answered since it connected is left to {@link ReplicaRule}. */
@@ -79,10 +119,11 @@ final class ReconfRule {
       g.failover().enter(Phase.UPDATE_CONFIG, s.now);
       return;
     }
-    boolean outstanding =
+    List<WatchedNode> unfinished =
         others.stream()
-            .anyMatch(
-                r -> g.failover().reconf(r) != Reconf.DONE && !r.sDown() && !mayHaveMoved(g, r));
+            .filter(r -> g.failover().reconf(r) != Reconf.DONE && !r.sDown() && !mayHaveMoved(g, r))
+            .toList();
+    boolean outstanding = !unfinished.isEmpty() && !awaitsOnlySynchronization(g, unfinished);
     if (outstanding && s.now - g.failover().phaseSince() <= g.settings.failoverTimeoutMillis()) {
       return;
     }

@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the core would tell about itself now: the read model behind the served commands. Ages are
@@ -77,6 +78,7 @@ public record CoreView(
    * @param stateMissing whether this monitor started without state and may not know of an earlier
    *     failover yet
    * @param diverged whether {@code current} rejected a replicated command while it was a replica
+   * @param uncounted the replicas whose acknowledgements must not count
    */
   public record Master(
       Instance instance,
@@ -95,7 +97,8 @@ public record CoreView(
       SyncReplicaReport copies,
       String copiesObstacle,
       boolean stateMissing,
-      boolean diverged) {
+      boolean diverged,
+      Set<NodeAddress> uncounted) {
     public Master {
       strangers = List.copyOf(strangers);
       replicas = List.copyOf(replicas);
@@ -130,8 +133,6 @@ public record CoreView(
    * One replica.
    *
    * @param serves whether clients in this JVM read from it
-   * @param foreign whether it is left alone because its data may belong to another group
-   * @param ahead whether it is detached because it has data that a restarted master lacks
    * @param verdict the word of an {@link AvoidReason}, or {@code no}; empty at the Sentinel port
    */
   public record Replica(
@@ -144,8 +145,6 @@ public record CoreView(
       long offset,
       boolean announced,
       boolean serves,
-      boolean foreign,
-      boolean ahead,
       String verdict) {}
 
   /**

@@ -38,6 +38,9 @@ public sealed interface Order {
    */
   record Attach(String master, long epoch, NodeAddress node) implements Order {}
 
+  /** A client whose writes wait for replicas requests the default {@code copies}. */
+  record RequestCopies(String master) implements Order {}
+
   /** Forget what was discovered of these masters; unknown names do not count. */
   record Reset(List<String> masters) implements Order {
     public Reset {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.operator;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.monitor.core.durability.DefaultCopiesRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaRemovalRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -88,9 +89,11 @@ public final class GroupRule {
           g.attachments().caughtUp.addAll(known.nodes().level());
           g.attachments().replicationId = known.nodes().levelId();
           g.attachments().nodes.addAll(known.attached());
-          if (!known.attached().isEmpty() || !known.nodes().level().isEmpty()) {
+          boolean wasUsed = s.elected && !known.nodes().record().runId().isEmpty();
+          if (wasUsed || !known.attached().isEmpty() || !known.nodes().level().isEmpty()) {
             g.attachments().fewestCopies = known.nodes().levelCopies();
           }
+          DefaultCopiesRule.restore(s, g, known.nodes());
           if (s.discovers) {
             known.peers().forEach(p -> peers.remember(g, p.id(), p.address()));
           }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.operator;
 
 import io.github.jedisfailover.internal.base.text.ProtocolText;
+import io.github.jedisfailover.internal.monitor.core.durability.DefaultCopiesRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -63,6 +64,8 @@ public final class OperatorRule {
       settle(ticket, o);
     } else if (order instanceof Order.Attach o) {
       attach(ticket, o);
+    } else if (order instanceof Order.RequestCopies o) {
+      requestCopies(ticket, o);
     } else if (order instanceof Order.Reset o) {
       reset(ticket, o);
     } else if (order instanceof Order.Monitor o) {
@@ -132,6 +135,16 @@ public final class OperatorRule {
         s.awaitDisk.add(ticket);
       }
       answer(ticket, new OrderResult.Done());
+    }
+  }
+
+  private void requestCopies(long ticket, Order.RequestCopies o) {
+    Group g = s.groups.get(o.master());
+    if (g == null) {
+      refuse(ticket, ProtocolText.NO_SUCH_MASTER);
+    } else {
+      answer(ticket, new OrderResult.Done());
+      DefaultCopiesRule.request(s, g);
     }
   }
 

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.Texts;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.stream.Stream;
 
 /** Who is down: subjectively (this monitor's own view) and objectively (a quorum's view). */
 public final class Detection {
@@ -55,11 +56,18 @@ public final class Detection {
     return s.departures.fullDisk()
         && !m.link.takesWrites()
         && s.now - m.link.refusesWritesSince() > g.settings.downAfterMillis()
-        && g.linkedReplicas()
+        && Stream.concat(g.linkedReplicas(), detachedByFailover(g))
             // The disks of all nodes often fill at about the same time.
             .filter(
                 r -> r.infoAt() - m.link.refusesWritesSince() > g.settings.downAfterMillis() / 2)
             .anyMatch(Detection::wouldTakeWrites);
+  }
+
+  /** With {@code copies}, a failover detaches the replicas before it promotes one. */
+  private static Stream<WatchedNode> detachedByFailover(Group g) {
+    return g.replicas.values().stream()
+        .filter(r -> g.countsCopies() && r.member() && r.usable() && r.info() != null)
+        .filter(WatchedNode::isDetached);
   }
 
   private static boolean wouldTakeWrites(WatchedNode r) {

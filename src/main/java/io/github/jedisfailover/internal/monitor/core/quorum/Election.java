@@ -305,15 +305,21 @@ public final class Election {
     return !unheard.isEmpty();
   }
 
-  /** With {@code copies}, a voter that is away may be the only one that knows of a replica. */
+  /**
+   * With explicit {@code copies}, a voter that is away may be the only one that knows of a replica.
+   */
   private boolean mayVoteWithout(List<PeerNode> unheard) {
     long since = s.now - 2 * s.period(Period.ELECTION_TIMEOUT);
     return 2 * unheard.size() < s.peers.size() + 1
         && s.startedAt <= since
         && !s.tilt
         && !s.groups.isEmpty()
-        && s.groups.values().stream().allMatch(g -> g.settings.copies() == 0)
+        && s.groups.values().stream().allMatch(g -> !hasExplicitCopies(g))
         && unheard.stream().allMatch(p -> p.link.lastAvail() <= since && p.helloAt <= since);
+  }
+
+  static boolean hasExplicitCopies(Group g) {
+    return g.settings.copies() > 0 && !g.defaultCopies.isApplied();
   }
 
   /** Votes of a former self are all in earlier epochs. */

@@ -130,7 +130,12 @@ public final class HelloRule {
       opinion.direct = hello;
       opinion.directAt = s.now;
     }
-    return s.raiseEpoch(hello.currentEpoch(), g);
+    boolean raised = s.raiseEpoch(hello.currentEpoch(), g);
+    if (raised && g.countsCopies() && hello.currentEpoch() > hello.configEpoch()) {
+      // A candidate may have won without this vote, and a second leader would detach its choice.
+      s.takeTurn(g, s.now + Times.OTHERS_FIRST);
+    }
+    return raised;
   }
 
   /**

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MasterDownReason {
   /** The reason with {@code copies}, after which the group may have to wait for an operator. */
-  public static final String MAY_LACK_WRITES = "has restarted and may lack acknowledged writes";
+  public static final String MAY_LACK_WRITES = "may lack acknowledged writes";
 
   private MasterDownReason() {}
 
@@ -57,10 +57,13 @@ public final class MasterDownReason {
 
   /** Why a restarted master is not accepted; empty if that is not the case. */
   public static String ofRestart(Group g) {
+    // Without a recorded process, the master is treated as restarted although it may not be.
+    boolean known = !g.record().runId().isEmpty() || g.master().process().restarted;
+    String restarted = known ? "has restarted and " : "";
     return switch (g.term().decision().row()) {
-      case BEHIND, GUARDED -> "has restarted and lacks data that a replica has";
+      case BEHIND, GUARDED -> restarted + "lacks data that a replica has";
       case UNPROVEN -> "has restarted from a snapshot of unknown age";
-      case LOST_WITH_COPIES -> isUnaccepted(g) ? MAY_LACK_WRITES : "";
+      case LOST_WITH_COPIES -> isUnaccepted(g) ? restarted + MAY_LACK_WRITES : "";
       default -> "";
     };
   }
@@ -70,7 +73,13 @@ public final class MasterDownReason {
         && !g.master().reportsMaster()
         && g.failover().handover() == null
         && !g.promotionSeen()
-        && g.replicas.values().stream().noneMatch(WatchedNode::reportsMaster);
+        && g.replicas.values().stream().noneMatch(r -> wasPromoted(g, r));
+  }
+
+  /** With {@code copies}, a failover also detaches a node that an operator has promoted. */
+  private static boolean wasPromoted(Group g, WatchedNode node) {
+    return node.reportsMaster()
+        || node.isKnownProcess() && node.status(g.record()).wasDetachedAfterPromotion();
   }
 
   /** After a promotion the record names the successor, which says nothing about this process. */

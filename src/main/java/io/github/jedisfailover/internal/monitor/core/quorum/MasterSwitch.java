@@ -19,6 +19,7 @@ public final class MasterSwitch {
   /** The caller has set the configuration epoch, and stores the new state. */
   public static void to(CoreState s, Group g, NodeAddress to) {
     String reason = MasterDownReason.ofReplaced(s, g);
+    boolean planned = g.promotionSeen() && g.failover().handover() != null;
     WatchedNode old = g.master();
     NodeAddress from = old.address();
     s.warn(g, "+switch-master", g.name() + " " + Texts.hostPort(from) + " " + Texts.hostPort(to));
@@ -38,6 +39,9 @@ public final class MasterSwitch {
     long limit = g.settings.downAfterMillis() * 3 / 4;
     g.nodes().forEach(n -> n.link.rememberSilence(s.now, limit));
     g.switchMaster(next, reason, s.now);
+    if (planned) {
+      g.term().beganWithSwitchover();
+    }
     old.process().forgetInfo();
     g.nodes().forEach(s::askInfo);
     g.replicas.values().forEach(r -> s.notice(g, "+slave", Texts.node(g, r)));

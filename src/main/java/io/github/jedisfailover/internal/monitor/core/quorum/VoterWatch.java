@@ -115,7 +115,7 @@ public final class VoterWatch {
             .map(peer -> peer.target.address())
             .toList();
     String end =
-        s.groups.values().stream().anyMatch(any -> any.settings.copies() > 0)
+        s.groups.values().stream().anyMatch(Election::hasExplicitCopies)
             ? "because with 'copies' all monitors must answer once"
             : "or wait %d s after a majority of the monitors has started"
                 .formatted(2 * s.period(Period.ELECTION_TIMEOUT) / 1_000);

@@ -38,7 +38,7 @@ public final class DemotedMasterWarning {
 
   /** Called when {@code REPLICAOF NO ONE} is sent to the next master. */
   public static void promoting(CoreState s, Group g, WatchedNode next) {
-    if (!isDemoted(g)) {
+    if (!isDemoted(g) || isManualPromotion(g, next)) {
       return;
     }
     warnOnce(s, g);
@@ -51,6 +51,12 @@ public final class DemotedMasterWarning {
                 .formatted(master, upstream)
             : "Ending the replication of the group through master %s from %s by promoting %s"
                 .formatted(master, upstream, next.address()));
+  }
+
+  /** With {@code copies}, the command also goes to a node that an operator has promoted. */
+  private static boolean isManualPromotion(Group g, WatchedNode next) {
+    boolean promoted = next.reportsMaster() || next.status(g.record()).wasDetachedAfterPromotion();
+    return promoted && next.address().equals(g.master().info().masterAddress());
   }
 
   private static void warnOnce(CoreState s, Group g) {

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Role;
+import io.github.jedisfailover.internal.monitor.core.message.MasterOffset;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.internal.monitor.core.quorum.VoterWatch;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -105,7 +106,8 @@ public final class MasterRule {
   private void announce(Group g, MasterTable.Row row) {
     if (row == MasterTable.Row.PROMOTED_ELSEWHERE && g.election.backoffSince() != NEVER) {
       g.election.endBackoff(); // The last attempt did not know of the promoted node.
-      s.takeTurn(g, s.now);
+      // After a recent vote, the candidate may be adopting that node, which a second leader undoes.
+      s.takeTurn(g, Math.max(s.now, g.election.votedAt() + Times.ROLE_TOLD));
     }
     if (!MasterDownReason.ofRestart(g).isEmpty()) {
       note(g, outlook(g, row));
@@ -113,16 +115,22 @@ public final class MasterRule {
   }
 
   private String outlook(Group g, MasterTable.Row row) {
-    String when = s.paused ? " when failovers are resumed" : "";
     if (row != MasterTable.Row.LOST_WITH_COPIES) {
-      return "A replica will be promoted" + when;
+      return "A replica will be promoted" + (s.paused ? " when failovers are resumed" : "");
     }
     return "A replica that is known to have these writes is promoted"
-        + when
+        + (s.paused ? ", at the latest when failovers are resumed" : "")
         + ". If there is none, as after a restart of all nodes, "
-        + (g.settings.promotesUncertain()
-            ? "the monitors choose the master, because 'whenUncertain' is promote"
-            : "an operator must choose the master with the settle command");
+        + withoutProof(g);
+  }
+
+  private static String withoutProof(Group g) {
+    if (g.settings.isStrict()) {
+      return "an operator must choose the master with the settle command, because 'whenUncertain' is strict";
+    }
+    return g.settings.promotesUncertain()
+        ? "the monitors choose the master, because 'whenUncertain' is promote"
+        : "the monitors choose the node with the best data once all nodes answer";
   }
 
   private void note(Group g, String consequence) {
@@ -139,7 +147,7 @@ public final class MasterRule {
         return MasterTable.Decision.of(MasterTable.Row.UNDECIDED);
       }
       if (g.record().runId().isEmpty() && wasElected(g)) {
-        return MasterTable.Decision.of(MasterTable.Row.RESTARTED);
+        return electedOrEmptied(g);
       }
       if (g.record().runId().isEmpty() && wasUsedWithoutLeader(g)) {
         return MasterTable.Decision.of(MasterTable.Row.IN_USE);
@@ -161,10 +169,27 @@ public final class MasterRule {
    */
   private static boolean wasElected(Group g) {
     ReplicationStatus m = g.master().status(g.record());
-    boolean promoted = !m.isBlank() || !m.data().former().isEmpty();
-    boolean plausible = g.countsCopies() ? !m.info().replicas().isEmpty() : promoted;
+    boolean plausible = g.countsCopies() ? !m.info().replicas().isEmpty() : mayBePromoted(m);
     boolean leads = m.isMaster() && !m.data().loading();
     return leads && g.configEpoch() > 0 && (plausible || SettleEpochs.is(g.configEpoch()));
+  }
+
+  private static boolean mayBePromoted(ReplicationStatus master) {
+    return !master.isBlank() || !master.data().former().isEmpty();
+  }
+
+  /**
+   * Replicas also connect to a master that has restarted empty. A blank process is therefore
+   * accepted only if a group without {@code copies} would accept it.
+   */
+  private MasterTable.Decision electedOrEmptied(Group g) {
+    if (mayBePromoted(g.master().status(g.record())) || SettleEpochs.is(g.configEpoch())) {
+      return MasterTable.Decision.of(MasterTable.Row.RESTARTED);
+    }
+    MasterTable table = table(g);
+    MasterTable.Decision usual = table.withoutCopies().decide();
+    boolean noneAhead = usual.row().accepts() || usual.row() == MasterTable.Row.UNDECIDED;
+    return noneAhead ? usual : table.decide();
   }
 
   /**
@@ -176,6 +201,11 @@ public final class MasterRule {
   private boolean wasUsedWithoutLeader(Group g) {
     ReplicationStatus m = g.master().status(g.record());
     return m.info().runId().equals(s.usedWithoutLeader) && m.isMaster() && !m.isBlank();
+  }
+
+  /** As {@link #table}, but for the master's successor if its host name has moved. */
+  public MasterTable tableAfterMove(Group g) {
+    return moved.current(g, table(g));
   }
 
   /** The table for the current state of the group. */
@@ -307,11 +337,10 @@ public final class MasterRule {
     if (g.failingOver()
         && g.hasUnacceptedMaster()
         && g.term().decision().row() == MasterTable.Row.LOST_WITH_COPIES) {
-      String outcome =
-          g.master().info().data().startup().appendOnly()
-              ? "It remains the master with its append-only file"
-              : "It remains the master with its snapshot";
-      note(g, outcome + ", because 'whenUncertain' is promote");
+      String file =
+          g.master().info().data().startup().appendOnly() ? "its append-only file" : "its snapshot";
+      boolean blank = g.master().status(g.record()).isBlank();
+      note(g, "It remains the master with " + (blank ? "no data" : file));
     }
     g.record(g.record().accept(g.master().address(), g.master().runId()));
     g.record(withMaster(g, g.record()));
@@ -366,6 +395,7 @@ public final class MasterRule {
     if (!m.info().master()) {
       return record;
     }
+    g.masterOffset = new MasterOffset(m.runId(), m.info().data().offset());
     g.term().masterSeen(m.info().data().offset(), s.now);
     return record.withMasterData(m.info().data().history(), isDurable(m));
   }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,11 +35,23 @@ final class MovedMasterRule {
     return g.seeds
         .destinationOf(m.address())
         .filter(any -> s.departures.emptyMaster() && !g.record().runId().isEmpty() && isLost(g))
-        // A name for several servers moves to a member that has no name of its own.
-        .filter(a -> !g.record().members().containsKey(a) || g.seeds.bound().containsValue(a))
+        .filter(address -> !isUnnamedMember(g, address))
         .map(address -> g.node(g.known(s.names, address)))
         .filter(n -> n != m && !n.process().isOtherNode() && !n.sDown() && n.link.isExpected())
         .filter(n -> !n.isKnownProcess() || g.record().member(n.runId()).isEmpty());
+  }
+
+  /**
+   * A name for several servers moves to a member that has no name of its own. With {@code copies},
+   * a recovery waits for the master, which can also have received the address of a removed member.
+   * The run ID therefore decides at an address that acknowledges no writes.
+   */
+  private boolean isUnnamedMember(Group g, NodeAddress address) {
+    WatchedNode n = g.node(g.known(s.names, address));
+    boolean unattached = g.countsCopies() && !g.attachments().nodes.contains(address);
+    return g.record().members().containsKey(address)
+        && !g.seeds.bound().containsValue(address)
+        && !(unattached && n != null && n.isKnownProcess());
   }
 
   /** Whether neither this monitor nor a replica is in contact with the accepted process. */
@@ -120,6 +133,14 @@ final class MovedMasterRule {
         .map(address -> g.node(g.known(s.names, address)))
         .filter(n -> !n.link.isExpected() && !n.sDown())
         .isPresent();
+  }
+
+  /** The table for the process that runs under the master's name. */
+  MasterTable current(Group g, MasterTable table) {
+    return successor(g)
+        .filter(any -> g.term().hasMoved())
+        .map(next -> afterRestart(g, table, next))
+        .orElse(table);
   }
 
   private MasterTable afterRestart(Group g, MasterTable table, WatchedNode next) {

@@ -21,12 +21,20 @@ public final class PauseRule {
   private PauseRule() {}
 
   /**
-   * Whether the decision reinstates the master, or adopts a node that was promoted already. With
-   * {@code copies}, a failover chooses by acknowledgements, so it may pass over the master.
+   * Whether an election may start in a pause. It may reinstate the master, or adopt a node that was
+   * promoted already.
+   *
+   * <p>With {@code copies}, a restarted master may lack acknowledged writes. Where a group without
+   * {@code copies} would continue with that master, the node that has those writes replaces it.
+   * With {@code whenUncertain: strict}, writes wait for the end of the pause instead.
    */
-  public static boolean needsNoPromotion(Group g, Decision decision) {
-    return keepsMaster(g, decision) && !g.countsCopies()
-        || decision.node().map(g::node).filter(n -> wasPromoted(g, n)).isPresent();
+  public static boolean allowsElection(Group g, Decision decision, Supplier<MasterTable> table) {
+    if (decision.node().map(g::node).filter(n -> wasPromoted(g, n)).isPresent()) {
+      return true;
+    }
+    return g.countsCopies()
+        ? !g.settings.isStrict() && keepsMaster(g, table.get().withoutCopies().decide())
+        : keepsMaster(g, decision);
   }
 
   private static boolean wasPromoted(Group g, WatchedNode n) {

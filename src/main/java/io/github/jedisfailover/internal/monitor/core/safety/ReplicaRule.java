@@ -80,6 +80,10 @@ public final class ReplicaRule {
     NodeAddress master = g.master().address();
     if (!why.isEmpty() || !n.member()) {
       return;
+    } else if (awaitsMasterPosition(g, n)) {
+      if (n.isDetached()) {
+        s.askInfo(g.master()); // Writes may be waiting for this replica.
+      }
     } else if (n.reportsMaster()) {
       demote(g, n);
     } else if (n.isDetached() && s.departures.emptyMaster()) {
@@ -89,6 +93,14 @@ public final class ReplicaRule {
     } else if (aliases.needsListedAddress(g, n) && mayCommand(g, n, NEVER)) {
       command(g, n, g.master().listedAs(), "+fix-slave-config");
     }
+  }
+
+  /**
+   * With {@code copies}, an attached replica blocks a failover unless the master's position from
+   * before its attachment is known.
+   */
+  private static boolean awaitsMasterPosition(Group g, WatchedNode n) {
+    return g.countsCopies() && g.isMasterInUse() && n.progress().masterPosition() == null;
   }
 
   /**

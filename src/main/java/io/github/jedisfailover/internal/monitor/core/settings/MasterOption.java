@@ -29,9 +29,14 @@ public enum MasterOption {
 
   /** How many replicas must acknowledge a write; 0 if acknowledgements are not counted. */
   COPIES("copies", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+  /** If 1, the operator has chosen {@link #COPIES}, even if it is 0. */
+  COPIES_CHOSEN("copies-chosen", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
   /** If 1, a replica is promoted even without proof that it has all acknowledged writes. */
   PROMOTE_UNCERTAIN("promote-uncertain", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+
+  /** If 1, a group waits for an operator even if all nodes answer but none has that proof. */
+  STRICT("strict", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
   /** How long a promotion waits for a master whose process has exited. */
   RESTART_GRACE("restart-grace", Kind.TIME_OR_OFF, 0, Place.NOWHERE),

@@ -94,13 +94,28 @@ public record MasterSettings(
     return (int) number(MasterOption.COPIES);
   }
 
+  /** Whether the operator has set {@code copies}, so that a voter applies no default. */
+  public boolean hasChosenCopies() {
+    return number(MasterOption.COPIES_CHOSEN) != 0;
+  }
+
   public boolean promotesUncertain() {
     return number(MasterOption.PROMOTE_UNCERTAIN) != 0;
+  }
+
+  /** Whether {@code whenUncertain} is {@code strict}. */
+  public boolean isStrict() {
+    return number(MasterOption.STRICT) != 0;
   }
 
   /** How long a promotion waits for a master whose process has ended. */
   public long restartGraceMillis() {
     return number(MasterOption.RESTART_GRACE);
+  }
+
+  /** Whether {@code restartGrace} applies. An explicit {@code copies} above 0 disables it. */
+  public boolean awaitsRestart() {
+    return restartGraceMillis() > 0 && (copies() == 0 || !hasChosenCopies());
   }
 
   /** Whether the operator prefers to wait for a restarted master that loads its data. */

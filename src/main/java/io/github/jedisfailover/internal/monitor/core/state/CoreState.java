@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** All that one monitor knows. Only the core's own rules touch it, on one thread. */
@@ -59,6 +60,11 @@ public final class CoreState {
 
   /** Whether the nodes have elected this monitor, which then has no peers. */
   public boolean elected;
+
+  /** The members of node election; empty for a voter. */
+  public Set<NodeAddress> electionMembers = Set.of();
+
+  public long electionMembersSince;
 
   /** Whether the stored master is known to be the latest one, so that it needs no confirmation. */
   public boolean storedIsCurrent;

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicaSigns;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.MasterOffset;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -87,12 +88,16 @@ public final class Group {
   public final ReplIdHistory lineage = new ReplIdHistory();
 
   public final Suspicion suspicion = new Suspicion();
+  public final DefaultCopies defaultCopies = new DefaultCopies();
 
   /** Masters that stepped down, and when their clients are to have left. */
   public final Map<NodeAddress, Long> dismissals = new TreeMap<>();
 
   /** What clients in this JVM were told last. */
   public CoreAction.PublishTopology published;
+
+  /** The last offset that an accepted master has reported. */
+  public MasterOffset masterOffset = MasterOffset.NONE;
 
   /** When a tick last worked on this group. */
   public long tickedAt = NEVER;
@@ -187,11 +192,35 @@ public final class Group {
     if (copies == 0) {
       return false;
     }
+    if (defaultCopies.isApplied()) {
+      return defaultCopies.usable && !needsVoterWithoutCopies();
+    }
     int others = 0;
     for (PeerNode.Opinion o : opinions.values()) {
       others += o.copies != null && o.copies.copies() != copies ? 1 : 0;
     }
     return others <= opinions.size() / 2;
+  }
+
+  /**
+   * Whether each majority of the reachable voters includes one without {@code copies}, which lets
+   * no replica attach. The voters get a client's request at slightly different times.
+   */
+  private boolean needsVoterWithoutCopies() {
+    int with = 1;
+    boolean without = false;
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : opinions.entrySet()) {
+      PeerNode.Opinion o = e.getValue();
+      boolean lacks =
+          o.copies != null
+              && o.copies.copies() == 0
+              && o.copiesToldAt >= defaultCopies.appliedAt + DefaultCopies.SPREAD_MILLIS;
+      if (e.getKey().link.up()) {
+        with += lacks ? 0 : 1;
+        without |= lacks;
+      }
+    }
+    return without && 2 * with <= opinions.size() + 1;
   }
 
   /** How many replicas have each acknowledged write. It lags behind a raised {@code copies}. */
@@ -205,6 +234,11 @@ public final class Group {
       attachments = new SyncReplicaSet(configEpoch);
     }
     return attachments;
+  }
+
+  /** Forgets which replicas may have acknowledged writes, and which have caught up. */
+  public void discardAttachments() {
+    attachments = new SyncReplicaSet(configEpoch);
   }
 
   /** The same master goes on in a later epoch. */

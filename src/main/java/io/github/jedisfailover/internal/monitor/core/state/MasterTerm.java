@@ -67,7 +67,7 @@ public final class MasterTerm {
     return patientSince;
   }
 
-  /** The latest time at which the switch to this master may have happened. */
+  /** The latest time at which a failover to this master may have happened. */
   public long newSince() {
     return newSince;
   }
@@ -80,6 +80,11 @@ public final class MasterTerm {
   public void inheritSwitch(long time, boolean exact) {
     newSince = time;
     patientSince = exact ? time : patientSince;
+  }
+
+  /** Notes that the switch was planned, so that no slow command is retried on this master. */
+  public void beganWithSwitchover() {
+    newSince = NEVER;
   }
 
   /** The last result of {@link MasterTable}. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class NodeProgress {
   private boolean down;
   private long downSince = NEVER;
   private long masterAsked = -1;
+  private InfoReport.@Nullable Data masterPosition;
   private boolean leftAlone;
   private boolean demotionReported;
 
@@ -117,6 +119,21 @@ public final class NodeProgress {
 
   public void restartedAfter(long masterRequest) {
     masterAsked = masterRequest;
+    masterPosition = null;
+  }
+
+  /**
+   * The master's position in its first reply after {@link #masterAsked}; {@code null} until then.
+   * No earlier process at this address has acknowledged a write beyond it.
+   */
+  public InfoReport.@Nullable Data masterPosition() {
+    return masterPosition;
+  }
+
+  public void masterReached(InfoReport.Data position) {
+    if (masterPosition == null || !masterPosition.sameHistory(position)) {
+      masterPosition = position;
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -55,6 +56,7 @@ public final class Context {
   private final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
   private final ScriptWatch scripts = new ScriptWatch();
   private final Set<String> loggedSubjects = new TreeSet<>();
+  private CopiesWish wish;
   private long now;
   private long wakeAt;
   private long settlesUntil = NEVER;
@@ -75,11 +77,21 @@ public final class Context {
     this.author = author;
     this.login = login;
     this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
+    wish = CopiesWish.exactly(settings.copies());
     routes = new Routes(this, settings.name(), probe);
   }
 
   public MasterSettings settings() {
     return settings;
+  }
+
+  /** The {@code copies} that this client asks for. */
+  public CopiesWish wish() {
+    return wish;
+  }
+
+  public void wish(CopiesWish next) {
+    wish = next;
   }
 
   public Departures departures() {
@@ -324,7 +336,6 @@ public final class Context {
     return SavedMajority.of(
             registers,
             nodes(),
-            settings.copies(),
             settings.promotesUncertain(),
             node -> subscription(node) == IdleConnection.CLOSED)
         .filter(any -> managers.latest() == null);

@@ -66,7 +66,7 @@ public final class Follower {
   private static final long LEADERLESS_MILLIS = 2_000;
 
   private final HeartbeatSubscriptions subscriptions;
-  private final LeasePoll lease;
+  private final AcknowledgerFeed acknowledgers;
   private final MasterSilence silence = new MasterSilence();
   private final MasterAge age = new MasterAge();
   private final SurveyAvoidance avoidance = new SurveyAvoidance();
@@ -104,7 +104,7 @@ public final class Follower {
     managers = context.managers();
     readers = new Readers(context);
     subscriptions = new HeartbeatSubscriptions(context, access);
-    lease = new LeasePoll(context, access, readers);
+    acknowledgers = new AcknowledgerFeed(context::emit);
     published =
         new CoreAction.PublishTopology(
             context.settings().name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
@@ -114,10 +114,6 @@ public final class Follower {
 
   public HeartbeatSubscriptions subscriptions() {
     return subscriptions;
-  }
-
-  public LeasePoll lease() {
-    return lease;
   }
 
   public String otherName() {
@@ -270,16 +266,13 @@ public final class Follower {
     return true;
   }
 
-  /** Whether leases and {@code copies} may be derived from the known record. */
+  /** Whether the master and {@code copies} may be derived from the known record. */
   public boolean mayRelyOnRecord() {
     return access.reliesOnRecordWithoutLeader() || heartbeat().isPresent();
   }
 
   /** Takes a heartbeat that is known to be this group's. */
   public void accept(Heartbeat heartbeat) {
-    if (known != null && known.suspect() && !heartbeat.record().suspect()) {
-      lease.pollSoon();
-    }
     known = heartbeat.record();
     context.routes().use(known);
     surveyedCopies = 0;
@@ -290,6 +283,7 @@ public final class Follower {
         .settingsWarning(heartbeat, context.now())
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     heardAt = context.now();
+    acknowledgers.informed(heardAt);
     judgeManagers();
     if (isManaged()) {
       return;
@@ -304,7 +298,7 @@ public final class Follower {
     }
     subscriptions.replaceSilent(heartbeat.record());
     if (survey == null && !managers.arePresent(context.now())) {
-      readers.retain(lease.isUsed() ? routes(members()) : Set.of());
+      readers.close();
     }
   }
 
@@ -361,19 +355,33 @@ public final class Follower {
     surveyAt = context.now();
   }
 
-  /** Maintains the subscriptions and the lease, whichever role the participant has. */
+  /** Maintains the subscriptions and the acknowledgers, whichever role the participant has. */
   public void advance() {
+    subscriptions.ask(heartbeat().filter(h -> !h.record().savesAttached()).isPresent());
     subscriptions.keep(routes());
     if (routedWith != context.routes().map() && !published.snapshot().nodes().isEmpty()) {
       publish(published);
     }
+    updateAcknowledgers();
     ElectionRecord record = known;
     if (record != null) {
       managers.check().filter(c -> context.isDue(c.pollAt())).ifPresent(c -> poll(c, record));
-      if (!managers.arePresent(context.now()) && mayRelyOnRecord()) {
-        lease.advance(record); // Even outdated monitors may promote a node, and await no lease.
-      }
     }
+  }
+
+  private void updateAcknowledgers() {
+    acknowledgers.update(
+        isManaged()
+            ? null
+            : new AcknowledgerRule(
+                known,
+                published.snapshot(),
+                context.routes().map(),
+                context.wish(),
+                surveyedCopies,
+                heartbeat().isPresent(),
+                mayRelyOnRecord()),
+        managers.arePresent(context.now()));
   }
 
   /**
@@ -400,6 +408,9 @@ public final class Follower {
     running.conclude(subscriptions, heardAt < running.startedAt() ? null : known);
     silence.answered(running.reports.keySet());
     avoidance.read(running, context.now());
+    if (!running.reports.isEmpty()) {
+      acknowledgers.informed(running.startedAt());
+    }
     surveyedCopies =
         Math.max(
             surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
@@ -429,11 +440,11 @@ public final class Follower {
     return Optional.of(running);
   }
 
-  /** Drops the survey and the lease, and repeats the subscriptions and the topology. */
+  /** Drops the survey, and repeats the subscriptions and the topology. */
   public void restart() {
     survey = null;
-    lease.revoke();
     subscriptions.repeat();
+    acknowledgers.repeat();
     if (!published.snapshot().nodes().isEmpty()) {
       publish(published);
     }
@@ -472,6 +483,7 @@ public final class Follower {
   private void publish(CoreAction.PublishTopology next) {
     published = next;
     routedWith = context.routes().map();
+    updateAcknowledgers();
     TopologySnapshot before = routed.snapshot();
     List<NodeView> nodes = withRoutes(next.snapshot());
     long epoch = Math.max(before.version().configEpoch(), next.snapshot().version().configEpoch());
@@ -481,7 +493,6 @@ public final class Follower {
             && next.process().equals(routed.process())
             && avoided.equals(routed.avoided())
             && Set.copyOf(nodes).equals(Set.copyOf(before.nodes()));
-    lease.follow(next.snapshot().master().map(NodeView::address).orElse(null), next.process());
     if (same && next.trouble().equals(routed.trouble())) {
       return;
     }

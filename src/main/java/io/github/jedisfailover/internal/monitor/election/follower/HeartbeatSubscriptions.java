@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
@@ -18,15 +19,40 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class HeartbeatSubscriptions {
   private static final long SILENCE_MILLIS = 5_000;
+  private static final long IGNORED_MILLIS = 3_000;
 
   private final Context context;
   private final NodeAccess access;
   private final Map<NodeAddress, Long> heardAt = new TreeMap<>();
   private final Map<NodeAddress, String> errors = new TreeMap<>();
+  private ElectionAction.Ask asked = new ElectionAction.Ask(CopiesWish.NONE, false);
+  private long ignoredSince = Long.MAX_VALUE;
+  private boolean usesChannels;
 
   HeartbeatSubscriptions(Context context, NodeAccess access) {
     this.context = context;
     this.access = access;
+    usesChannels = access instanceof RegisterAccess;
+  }
+
+  /**
+   * Tells the leader this client's {@code copies}. A client that never leads tries the channels
+   * only if the leader ignores the name, as 0.10.0 does, because a denial enters the ACL log.
+   *
+   * @param ignored whether a leader is at work whose record lacks the mark of a later release
+   */
+  void ask(boolean ignored) {
+    ignoredSince =
+        ignored && context.wish().least() > 0
+            ? Math.min(ignoredSince, context.now())
+            : Long.MAX_VALUE;
+    usesChannels |= context.now() - IGNORED_MILLIS >= ignoredSince;
+    ElectionAction.Ask next =
+        new ElectionAction.Ask(context.wish(), !usesChannels && context.wish().least() > 0);
+    if (!next.equals(asked)) {
+      asked = next;
+      context.emit(next);
+    }
   }
 
   void keep(Set<NodeAddress> nodes) {
@@ -40,6 +66,7 @@ public final class HeartbeatSubscriptions {
   }
 
   void repeat() {
+    context.emit(asked);
     context.emit(new ElectionAction.Subscribe(new TreeSet<>(heardAt.keySet())));
   }
 

@@ -17,14 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The access of a client with {@code mayLead: false}. Its surveys read only {@code INFO}, so it
- * learns the record from heartbeats, and has nothing but the nodes' roles without a leader. Only a
- * {@link LeasePoll} reads the registers.
+ * learns the record from heartbeats, and has nothing but the nodes' roles without a leader.
  */
 @NullMarked
 public final class InfoAccess extends NodeAccess {
-  private static final String NO_LEASE =
-      "The nodes deny CONFIG GET to this client's user (NOPERM), so it cannot rule out another master. Grant +config|get, or use durability 'async'";
-
   @Override
   public void identify(NodeChannel channel, Consumer<Optional<NodeReport>> result) {
     channel.send(
@@ -85,11 +81,6 @@ public final class InfoAccess extends NodeAccess {
   @Override
   String subscriptionProblem(String error, LoginSource login) {
     return problem("PSUBSCRIBE", error, login);
-  }
-
-  @Override
-  String leaseDenial(String error) {
-    return ServerError.of(error) == ServerError.NOPERM ? NO_LEASE : "";
   }
 
   /** Describes an error that rules the node out, and the fix; empty for any other reply. */

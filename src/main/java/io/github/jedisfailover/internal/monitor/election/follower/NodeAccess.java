@@ -41,7 +41,4 @@ public abstract sealed class NodeAccess implements Routes.Probe permits Register
 
   /** Describes an error of a subscription that rules the node out, and the fix; else empty. */
   abstract String subscriptionProblem(String error, LoginSource login);
-
-  /** Describes an error that prevents every lease and that no survey reports; else empty. */
-  abstract String leaseDenial(String error);
 }

@@ -3,10 +3,8 @@ package io.github.jedisfailover.internal.monitor.election.follower;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +18,6 @@ final class Readers {
   /** One connection, and what is known through it. */
   static final class Reader {
     final NodeChannel channel;
-
-    /** The last report over this connection, and so of the process that it leads to. */
-    @Nullable NodeReport report;
 
     ElectionInput.@Nullable LinkLost loss;
 
@@ -50,11 +45,8 @@ final class Readers {
     return reader;
   }
 
-  /** Closes the connections to all other nodes. */
-  void retain(Set<NodeAddress> nodes) {
-    readers.values().stream()
-        .filter(reader -> !nodes.contains(reader.channel.node()))
-        .forEach(reader -> reader.channel.close());
-    readers.keySet().retainAll(nodes);
+  void close() {
+    readers.values().forEach(reader -> reader.channel.close());
+    readers.clear();
   }
 }

@@ -73,7 +73,6 @@ public final class RegisterAccess extends NodeAccess {
       survey.failed(node, NodeChannel.error(replies));
       return;
     }
-    reader.report = report;
     if (ElectionChannels.showsManager(replies.get(2))) {
       survey.noteManager(node);
     }
@@ -127,11 +126,5 @@ public final class RegisterAccess extends NodeAccess {
   @Override
   String subscriptionProblem(String error, LoginSource login) {
     return PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error, login);
-  }
-
-  /** A lease needs no other permissions than a survey. */
-  @Override
-  String leaseDenial(String error) {
-    return "";
   }
 }

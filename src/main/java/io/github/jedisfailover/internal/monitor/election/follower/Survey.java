@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.base.text.SentinelAsNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -70,6 +71,7 @@ public final class Survey {
   private final Map<NodeAddress, Readers.Reader> pending = new TreeMap<>();
   private final Map<NodeAddress, Readers.Reader> asked = new TreeMap<>();
   private final Set<NodeAddress> retried = new HashSet<>();
+  private final Set<NodeAddress> refusing = new HashSet<>();
   private final Set<NodeAddress> led = new HashSet<>();
   private final Set<NodeAddress> managed = new HashSet<>();
   private @Nullable Registers registers;
@@ -212,6 +214,8 @@ public final class Survey {
                 noteProblem(node, PermissionCheck.problem("AUTH", loss.reason(), login()));
                 if (loss.sign() == CoreInput.LinkDown.Sign.CLOSED && retried.add(node)) {
                   ask(node); // A change of its role closes the connections of a node's clients.
+                } else if (loss.sign() == CoreInput.LinkDown.Sign.REFUSED) {
+                  refusing.add(node);
                 }
               }
             });
@@ -291,6 +295,18 @@ public final class Survey {
     String failure = failures.get(route);
     return !answers.containsKey(route)
         && (failure == null || AbsenceCause.of(failure) == AbsenceCause.SCRIPT);
+  }
+
+  /**
+   * Whether a configured node has not answered, but may be running. A node that refuses connections
+   * or has no DNS entry is not running.
+   */
+  boolean missesRunningNode() {
+    // Behind an address mapper or a proxy, this client reaches names that it cannot resolve.
+    boolean resolves = answers.keySet().stream().allMatch(route -> IpText.isIp(route.host()));
+    return seeds.stream()
+        .filter(route -> !answers.containsKey(route) && !refusing.contains(route))
+        .anyMatch(route -> IpText.isIp(route.host()) || !resolves);
   }
 
   /** Why a node has not answered. */

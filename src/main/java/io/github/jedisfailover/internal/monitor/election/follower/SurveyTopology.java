@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
@@ -208,7 +209,18 @@ final class SurveyTopology {
         || node.info().replicas().isEmpty()
             && (promoted
                 || hidden
+                || survey.missesRunningNode() && mayBeNew(node)
                 || !registers.where(other -> namesAnother(other, node)).isEmpty());
+  }
+
+  /**
+   * A replaced container starts as an empty master, and another application's server can receive a
+   * node's address. A master whose replicas have failed differs by its replication backlog.
+   */
+  private boolean mayBeNew(NodeReport master) {
+    boolean hadReplicas =
+        "1".equals(NodeInfo.parse(master.info().raw()).field("repl_backlog_active"));
+    return master.info().data().empty() || registers.own().size() == 1 && !hadReplicas;
   }
 
   private boolean namesAnother(NodeReport replica, NodeReport master) {

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
-import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -14,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the record's members, {@code copies}, labels and addresses up to date. */
@@ -50,10 +49,22 @@ final class GroupMaintenance {
     copiesWantedAt = context.now();
   }
 
-  /** Proposes the second of the two commits that change the members. */
+  /**
+   * Proposes the second of the two commits that change the members. A default {@code copies}
+   * shrinks with them, because the remaining replicas could not survive another loss with it.
+   */
   void finishMemberChange() {
     ElectionRecord record = commits.latest();
-    commits.propose(record.with(Members.of(record.members().next())));
+    ElectionRecord next = record.with(Members.of(record.members().next()));
+    int copies = wantedCopies(next);
+    boolean shrinks = copies < record.copies() && wantedCopies(record) >= record.copies();
+    commits.propose(shrinks ? next.withCopies(copies) : next);
+  }
+
+  private int wantedCopies(ElectionRecord record) {
+    return Stream.concat(Stream.of(context.wish()), links.wishes(record.members()))
+        .mapToInt(record::copiesFor)
+        .reduce(0, Math::max);
   }
 
   /** Proposes at most one change, or else returns a reset if the core must forget replicas. */
@@ -66,12 +77,7 @@ final class GroupMaintenance {
         new Members(
             record.members().current(),
             membership.target(record, responsive, configured, context.now()));
-    int copies =
-        IntStream.concat(
-                IntStream.of(context.settings().copies()),
-                links.subscribers(record.members()).flatMapToInt(ElectionChannels::wantedCopies))
-            .map(record::copiesFor)
-            .reduce(0, Math::max);
+    int copies = wantedCopies(record);
     copiesWantedAt = copies >= record.copies() ? context.now() : copiesWantedAt;
     if (target.isChanging() && target.hasMajority(responsive)) {
       commits.proposeFitted(record.with(target));

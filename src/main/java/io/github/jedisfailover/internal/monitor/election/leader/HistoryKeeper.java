@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class HistoryKeeper {
+  private static final String SWITCHOVER = "switchover";
+
   private final Author author;
   private MasterHistory history = MasterHistory.NONE;
   private String text = "";
@@ -36,6 +38,14 @@ final class HistoryKeeper {
   /** See {@link MasterHistory#masterAgeMillis}. */
   long masterAgeMillis(long epoch) {
     return history.masterAgeMillis(epoch, author.wallSeconds().getAsLong());
+  }
+
+  /** Whether the master of this epoch is known to have received its role in a switchover. */
+  boolean beganWithSwitchover(long epoch) {
+    List<MasterHistory.Change> changes = history.changes();
+    return !changes.isEmpty()
+        && history.knownEpoch(changes.size()) == epoch
+        && SWITCHOVER.equals(changes.get(changes.size() - 1).cause());
   }
 
   /** Adds what a seized node has, because the start scripts of the others may have dropped it. */
@@ -88,7 +98,7 @@ final class HistoryKeeper {
       }
     }
     return ordered || switchesOver
-        ? "switchover"
+        ? SWITCHOVER
         : "promoted by another party, and adopted at this time";
   }
 

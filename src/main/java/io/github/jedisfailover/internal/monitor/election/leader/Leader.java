@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
+import io.github.jedisfailover.internal.monitor.core.message.MasterOffset;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
@@ -104,6 +105,7 @@ public final class Leader implements LeaderLinks.Listener {
             context.usedWithoutLeader(),
             context.departures(),
             context.randomLong());
+    core.noteMembers(first.members().all(), context.now());
     coreLinks.watch(first);
     inbox.add(
         () ->
@@ -123,11 +125,22 @@ public final class Leader implements LeaderLinks.Listener {
     long epoch = commits.latest().group().configEpoch();
     age.note(epoch, context.now());
     age.noteStored(history.masterAgeMillis(epoch), context.now());
-    inbox.add(() -> core.inheritMasterAge(name, age.millis(context.now()), age.sawChange()));
+    boolean planned = history.beganWithSwitchover(epoch);
+    inbox.add(
+        () -> core.inheritMasterAge(name, age.millis(context.now()), age.sawChange(), planned));
     long millis = masterSilence.applyAsLong(commits.latest());
     if (millis > 0) {
       inbox.add(() -> core.inheritMasterSilence(name, millis));
     }
+  }
+
+  /** A crash of two nodes ends the term, and the next one must know which data are behind. */
+  public void inherit(MasterOffset previous) {
+    inbox.add(() -> core.inheritMasterOffset(name, previous));
+  }
+
+  public MasterOffset masterOffset() {
+    return core.masterOffset(name);
   }
 
   public long term() {
@@ -303,7 +316,13 @@ public final class Leader implements LeaderLinks.Listener {
       links.release(before.members(), record.members());
       context.log(
           CoreAction.Level.NOTICE, "The nodes of node election are now " + record.members().all());
-    } else if (before.copies() != record.copies()) {
+    }
+    if (before == null || !before.members().equals(record.members())) {
+      core.noteMembers(record.members().all(), context.now());
+    }
+    if (before != null && record.copies() < before.copies() && record.copies() > 0) {
+      core.lowerCopies(name, record.copies()); // A successor would await absent members anew.
+    } else if (before != null && before.copies() != record.copies()) {
       resign("'copies' has changed to " + record.copies()); // The next core starts with it.
     }
     if (record.suspect() && (before == null || !before.suspect())) {

@@ -63,6 +63,8 @@ final class LeaderLink {
   /** The node ID that this leader writes; empty until the process is recorded. */
   String label = "";
 
+  NamedWishes names;
+
   private final Context context;
 
   /** When the next attempt to connect is due, or when the current one began. */
@@ -86,6 +88,7 @@ final class LeaderLink {
   LeaderLink(Context context, NodeAddress address) {
     this.context = context;
     this.address = address;
+    names = new NamedWishes(context);
     connectAt = context.now();
     writeAt = context.now();
     checkAt = context.now();
@@ -139,6 +142,7 @@ final class LeaderLink {
     refuses = refused;
     closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
     subscribers = List.of();
+    names = new NamedWishes(context);
     keyspaceEvents = List.of();
     label = "";
     stored = -1;
@@ -170,6 +174,7 @@ final class LeaderLink {
               replies -> {
                 checkAt = context.now() + CHECK_MILLIS;
                 subscribers = replies.get(1);
+                names.check(seizure().channel, subscribers);
                 keyspaceEvents = replies.get(2);
                 comparison.accept(replies.get(0));
               });

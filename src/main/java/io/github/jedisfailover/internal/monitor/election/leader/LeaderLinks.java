@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -251,6 +252,12 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
     return carriers(members.all()).stream().map(link -> link.subscribers);
   }
 
+  /** The {@code copies} that the clients on each member ask for. */
+  Stream<CopiesWish> wishes(Members members) {
+    return carriers(members.all()).stream()
+        .flatMap(link -> Stream.of(ElectionChannels.wish(link.subscribers), link.names.wish()));
+  }
+
   /** Any node of the group can become the master, also one that is no member of the election. */
   void compareKeyspaceEvents(ElectionRecord record) {
     Map<NodeAddress, String> values = new TreeMap<>();
@@ -281,7 +288,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
     LeaderLink master = carrier(heartbeat.record().master()).orElse(null);
     for (LeaderLink link : carriers(heartbeat.record().members().all())) {
       if (link != master && link.seizure().channel.outstanding() < MAX_OUTSTANDING) {
-        link.seizure().channel.send(command, replies -> {});
+        link.seizure().channel.send(command, replies -> link.names.published(replies.get(0)));
       }
     }
   }

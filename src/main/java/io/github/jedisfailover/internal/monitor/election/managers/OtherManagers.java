@@ -121,7 +121,7 @@ public final class OtherManagers {
   /** A remark for the health report; empty unless they are ignored. */
   public String remark() {
     return stance == Stance.IGNORE
-        ? "Outdated Sentinels or voting monitors at %s name %s as the master, and prevent safe failovers and durable writes while they run. Stop them and delete their state"
+        ? "Outdated Sentinels or voting monitors at %s name %s as the master, and prevent safe failovers while they run, so each write waits for all replicas. Stop them and delete their state"
             .formatted(senders, named().keySet())
         : "";
   }

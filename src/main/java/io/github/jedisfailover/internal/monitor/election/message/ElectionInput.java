@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.message;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -65,9 +66,6 @@ public sealed interface ElectionInput {
   /** This is a {@code monitor} process, which shares its CPU with no application. */
   record Standalone() implements ElectionInput {}
 
-  /** A write has checked the lease. */
-  record LeaseUsed() implements ElectionInput {}
-
   /** A call has failed at this node. */
   record Hint(NodeAddress node) implements ElectionInput {
     // The generated methods would be linked during the first failure, by all callers at once.
@@ -87,4 +85,7 @@ public sealed interface ElectionInput {
 
   /** The operator no longer waits, so a command that has not begun must never run. */
   record Cancel(long ticket) implements ElectionInput {}
+
+  /** Replaces the {@code copies} of the participant's settings. */
+  record Wish(CopiesWish wish) implements ElectionInput {}
 }

@@ -16,6 +16,10 @@ public final class AnnouncedSettings {
   public static final String UNREACHABLE_AFTER = "unreachableAfter";
   public static final String HUNG_AFTER = "hungAfter";
 
+  private static final String WHEN_UNCERTAIN = "whenUncertain";
+  private static final String STRICT = "strict";
+  private static final String WAIT = "wait";
+
   private static final Set<String> NAMES =
       of(new MasterSettings("", 1)
               .with(MasterOption.UNREACHABLE_AFTER, 1)
@@ -38,7 +42,8 @@ public final class AnnouncedSettings {
     values.put("parallelSyncs", Integer.toString(settings.parallelSyncs()));
     values.put("restartGrace", time(settings.restartGraceMillis()));
     values.put("masterRebootDownAfterPeriod", time(settings.rebootDownAfterMillis()));
-    values.put("whenUncertain", settings.promotesUncertain() ? "promote" : "wait");
+    String waiting = settings.isStrict() ? STRICT : WAIT;
+    values.put(WHEN_UNCERTAIN, settings.promotesUncertain() ? "promote" : waiting);
     return values;
   }
 
@@ -50,6 +55,15 @@ public final class AnnouncedSettings {
     return values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
   }
 
+  /**
+   * The text in a heartbeat. The command line of 0.10.0 rejects {@code whenUncertain=strict}, but
+   * skips an unknown word, and its {@code wait} is strict.
+   */
+  static String encode(Map<String, String> values) {
+    Map<String, String> known = new LinkedHashMap<>(values);
+    return known.replace(WHEN_UNCERTAIN, STRICT, WAIT) ? text(known) + " " + STRICT : text(known);
+  }
+
   /** Skips unknown settings, because the command line configures itself with the result. */
   static Map<String, String> parse(List<String> words) {
     Map<String, String> values = new LinkedHashMap<>();
@@ -58,6 +72,9 @@ public final class AnnouncedSettings {
       if (pair.length == 2 && NAMES.contains(pair[0])) {
         values.put(pair[0], pair[1]);
       }
+    }
+    if (words.contains(STRICT)) {
+      values.put(WHEN_UNCERTAIN, STRICT);
     }
     return values;
   }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,13 +31,16 @@ public final class ElectionChannels {
   /** A selector that lets a user receive heartbeats, but not publish any. It needs Redis 7.0. */
   public static final String ACL_SELECTOR = "(resetchannels &" + HEARTBEAT + " +psubscribe)";
 
-  public static final int MAX_COPIES = 10;
+  /** The channel of the clients whose {@code copies} follow the members. */
+  private static final String DEFAULT_COPIES = "__jedis_failover__:copies:default";
 
   /** Every channel that a monitor uses on the nodes. */
   public static final List<String> ALL =
-      Stream.concat(
+      Stream.of(
               Stream.of(HelloCodec.CHANNEL, HEARTBEAT),
-              IntStream.rangeClosed(1, MAX_COPIES).mapToObj(ElectionChannels::copies))
+              IntStream.rangeClosed(1, CopiesWish.MAX_COPIES).mapToObj(ElectionChannels::copies),
+              Stream.of(DEFAULT_COPIES))
+          .flatMap(channels -> channels)
           .toList();
 
   /**
@@ -46,11 +50,37 @@ public final class ElectionChannels {
   public static final List<String> COUNT_SUBSCRIBERS =
       Stream.concat(Stream.of("PUBSUB", "NUMSUB"), ALL.stream()).toList();
 
+  /** Lists the connections among which {@link #namedWish} looks. */
+  public static final List<String> LIST_SUBSCRIBERS = List.of("CLIENT", "LIST", "TYPE", "pubsub");
+
+  private static final String WISH_NAME = "jedis-failover-copies-";
+
   private ElectionChannels() {}
 
-  /** The channels of a participant. Its subscription tells the leader its {@code copies}. */
-  public static List<String> of(int copies) {
-    return copies == 0 ? List.of(HEARTBEAT) : List.of(HEARTBEAT, copies(copies));
+  /** The name of the subscription of a client that never leads and asks for copies. */
+  public static String name(CopiesWish wish) {
+    return WISH_NAME + (wish.followsMembers() ? "default" : wish.least());
+  }
+
+  /** What the clients in a reply to {@link #LIST_SUBSCRIBERS} ask for by their names. */
+  public static CopiesWish namedWish(String clients) {
+    return Stream.concat(
+            Stream.of(CopiesWish.DEFAULT),
+            IntStream.rangeClosed(1, CopiesWish.MAX_COPIES).mapToObj(CopiesWish::exactly))
+        .filter(wish -> clients.contains(" name=" + name(wish) + " "))
+        .reduce(CopiesWish.NONE, CopiesWish::and);
+  }
+
+  /**
+   * The channels whose subscription tells the leader a client's {@code copies}. A leader of 0.10.0
+   * applies the lower limit.
+   */
+  public static List<String> of(CopiesWish wish) {
+    if (wish.least() == 0) {
+      return List.of();
+    }
+    String least = copies(wish.least());
+    return wish.followsMembers() ? List.of(least, DEFAULT_COPIES) : List.of(least);
   }
 
   private static String copies(int copies) {
@@ -70,9 +100,14 @@ public final class ElectionChannels {
     return count(reply, 1);
   }
 
-  /** The values of {@code copies} among the clients in a reply to {@link #COUNT_SUBSCRIBERS}. */
-  public static IntStream wantedCopies(Object reply) {
-    return IntStream.rangeClosed(1, MAX_COPIES).filter(i -> count(reply, i + 1) > 0);
+  /** What the clients in a reply to {@link #COUNT_SUBSCRIBERS} ask for together. */
+  public static CopiesWish wish(Object reply) {
+    int least =
+        IntStream.rangeClosed(1, CopiesWish.MAX_COPIES)
+            .filter(i -> count(reply, i + 1) > 0)
+            .max()
+            .orElse(0);
+    return new CopiesWish(least, count(reply, CopiesWish.MAX_COPIES + 2) > 0);
   }
 
   private static long count(Object reply, int channel) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +30,8 @@ import org.jspecify.annotations.NullMarked;
  * @param promotions those that were not committed since the master's replication ID was recorded
  * @param labels the nodes that carry a label, ordered by their IDs
  * @param paused whether an operator has paused failovers
+ * @param savesAttached whether the leader saves each change of the attached replicas to the files.
+ *     A leader of 0.10.0 does not, and drops this mark. It is never set without {@code copies}
  */
 @NullMarked
 public record ElectionRecord(
@@ -43,13 +47,18 @@ public record ElectionRecord(
     PersistentState.Group group,
     List<Promotion> promotions,
     List<LabelledNode> labels,
-    boolean paused) {
+    boolean paused,
+    boolean savesAttached) {
 
   /** More would not fit into the register of Redis 6.2. */
   private static final int MAX_PROMOTIONS = 3;
 
   public static final Comparator<ElectionRecord> AGE =
       Comparator.comparingLong(ElectionRecord::term).thenComparingLong(ElectionRecord::sequence);
+
+  public ElectionRecord {
+    savesAttached = savesAttached && copies > 0;
+  }
 
   public NodeAddress master() {
     return group.master();
@@ -107,10 +116,13 @@ public record ElectionRecord(
    * The value that a client's setting stands for. More copies than there are replicas would block
    * the other clients, so such a setting only preserves the current value.
    */
-  public int copiesFor(int wanted) {
-    return wanted < members.current().size() || wanted < nodes().size()
-        ? wanted
-        : Math.min(wanted, copies);
+  public int copiesFor(CopiesWish wish) {
+    int wanted = wish.among(members.size());
+    if (wanted < members.current().size() || wanted < nodes().size()) {
+      return wanted;
+    }
+    int kept = Math.min(wanted, copies);
+    return wish.followsMembers() ? Math.max(kept, CopiesWish.DEFAULT.among(members.size())) : kept;
   }
 
   public long leaseMillis() {
@@ -145,8 +157,32 @@ public record ElectionRecord(
   public ElectionRecord withCopies(int changed) {
     Copy copy = new Copy(this);
     copy.copies = changed;
-    copy.group = group.with(group.nodes().withAtMostCopies(changed));
+    copy.group = groupFor(changed);
     return copy.build();
+  }
+
+  /**
+   * The core's state for another {@code copies}. Without any, all members acknowledge writes. A
+   * raise therefore attaches them, and counts those that have replicated from the master as caught
+   * up, unless they are stale. A crash directly afterwards would otherwise leave no replica to
+   * promote.
+   */
+  public PersistentState.Group groupFor(int changed) {
+    PersistentState.Nodes nodes = group.nodes();
+    if (copies > 0 || changed == 0) {
+      return group.with(nodes.withAtMostCopies(changed));
+    }
+    GroupRecord known = nodes.record();
+    Set<String> caughtUp =
+        known.members().values().stream()
+            .filter(member -> member.role() == GroupRecord.Role.REPLICA && !member.stale())
+            .map(GroupRecord.Member::runId)
+            .collect(Collectors.toSet());
+    return group
+        .withAttached(members.all().stream().filter(node -> !node.equals(master())).toList())
+        .with(
+            new PersistentState.Nodes(
+                known, caughtUp, known.replicationId(), 1, nodes.names(), nodes.former()));
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
@@ -245,7 +281,8 @@ public record ElectionRecord(
           group,
           promotions,
           labels,
-          paused);
+          paused,
+          original.savesAttached);
     }
   }
 }

@@ -59,7 +59,7 @@ public record Heartbeat(
       lines.add("silent " + silentMillis);
     }
     if (!settings.isEmpty()) {
-      lines.add("settings " + AnnouncedSettings.text(settings));
+      lines.add("settings " + AnnouncedSettings.encode(settings));
     }
     readiness.obstacles().forEach(remark -> lines.add("obstacle " + remark));
     readiness.limits().forEach(remark -> lines.add("limit " + remark));

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.wire.NodeLines;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -28,6 +29,9 @@ final class RecordText {
   private static final int CACHE_SLOTS = 128;
 
   private static final String PROOF = "rewritten";
+
+  /** It is short, because Redis 6.2 limits the length of the register. */
+  private static final String SAVES_ATTACHED = "kept";
 
   /**
    * Each node and each heartbeat carries the same record, which changes seldom. The entries are
@@ -84,6 +88,9 @@ final class RecordText {
     if (record.paused()) {
       lines.add("paused");
     }
+    if (record.savesAttached()) {
+      lines.add(SAVES_ATTACHED);
+    }
     if (!proof.isEmpty()) {
       lines.add(PROOF + " " + proof);
     }
@@ -125,7 +132,7 @@ final class RecordText {
         lines.number("term", 0),
         lines.number("term", 1),
         members,
-        (int) Math.min(lines.number("settings", 0), ElectionChannels.MAX_COPIES),
+        (int) Math.min(lines.number("settings", 0), CopiesWish.MAX_COPIES),
         lines.number("settings", 1),
         Boolean.parseBoolean(lines.word("flags", 0)),
         Boolean.parseBoolean(lines.word("flags", 1)),
@@ -142,7 +149,8 @@ final class RecordText {
             lines.addresses("attached")),
         lines.all("promotion").stream().map(RecordText::promotion).toList(),
         lines.all("label").stream().map(RecordText::label).toList(),
-        !lines.all("paused").isEmpty());
+        !lines.all("paused").isEmpty(),
+        !lines.all(SAVES_ATTACHED).isEmpty());
   }
 
   private static LabelledNode label(String line) {

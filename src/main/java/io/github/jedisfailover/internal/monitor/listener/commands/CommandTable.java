@@ -30,6 +30,7 @@ public final class CommandTable {
           "sentinel|epoch", "sentinel|is-master-down-by-addr",
           "sentinel|doubts", "sentinel|is-master-down-by-addr",
           "sentinel|copies", "sentinel|is-master-down-by-addr",
+          "sentinel|request-copies", "sentinel|is-master-down-by-addr",
           "sentinel|attach", "sentinel|is-master-down-by-addr");
 
   /**
@@ -52,6 +53,8 @@ public final class CommandTable {
           new CommandSpec("sentinel|doubts", 3, List.of("admin"), DANGEROUS, List.of()),
           "sentinel|copies",
           new CommandSpec("sentinel|copies", 3, List.of("admin"), DANGEROUS, List.of()),
+          "sentinel|request-copies",
+          new CommandSpec("sentinel|request-copies", 3, List.of("admin"), DANGEROUS, List.of()),
           "sentinel|attach",
           new CommandSpec("sentinel|attach", 6, List.of("admin"), DANGEROUS, List.of()));
 

@@ -38,6 +38,7 @@ final class OperatorCommands {
         Map.entry("switchover", new Command(-3, OperatorCommands::switchover)),
         Map.entry("settle", new Command(5, OperatorCommands::settle)),
         Map.entry("attach", new Command(6, OperatorCommands::attach)),
+        Map.entry("request-copies", new Command(3, r -> order(new Order.RequestCopies(r.arg(2))))),
         Map.entry("reset", new Command(3, OperatorCommands::reset)),
         Map.entry("monitor", new Command(6, OperatorCommands::monitor)),
         Map.entry("remove", new Command(3, r -> order(new Order.Remove(r.arg(2))))),

@@ -52,6 +52,7 @@ final class ReadOnlyCommands {
               "sentinel|epoch",
               "sentinel|doubts",
               "sentinel|copies",
+              "sentinel|request-copies",
               "sentinel|attach" ->
               request -> request.error(NO_VOTE);
           case "publish",

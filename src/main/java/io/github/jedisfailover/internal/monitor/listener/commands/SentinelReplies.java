@@ -22,6 +22,9 @@ public final class SentinelReplies {
   /** With the run id of the process that may be used, empty while there is none, if we judge. */
   static Reply masterForObserver(CoreView.Master master, Optional<String> diskTrouble) {
     Fields fields = withVerdict(master, diskTrouble);
+    if (!master.settings().hasChosenCopies()) {
+      fields.add("copies-on-request", 1);
+    }
     if (master.process().judged()) {
       fields.add("usable-runid", String.join(",", master.process().runIds()));
     }
@@ -30,6 +33,10 @@ public final class SentinelReplies {
       fields.add("copies-obstacle", master.copiesObstacle());
       fields.add(
           "copies-when-uncertain", master.settings().promotesUncertain() ? "promote" : "wait");
+    }
+    if (!master.uncounted().isEmpty()) {
+      List<String> addresses = master.uncounted().stream().map(Object::toString).toList();
+      fields.add("copies-uncounted", String.join(",", addresses));
     }
     return fields.reply();
   }

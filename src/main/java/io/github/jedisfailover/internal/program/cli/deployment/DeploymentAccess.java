@@ -16,7 +16,8 @@ import redis.clients.jedis.JedisClientConfig;
  * @param monitors as they were named; none if they were not
  * @param nodes as they were named
  * @param settings the same for the library's builders, without monitors and nodes
- * @param election the settings of node election; empty unless the operator has declared that mode
+ * @param election the settings of node election; empty unless the URI or an option selects that
+ *     mode
  * @param electionLogin for the registers, with the monitor's credentials if the URI has them
  * @param connectionOptions the arguments with which another command connects in the same way,
  *     without secrets

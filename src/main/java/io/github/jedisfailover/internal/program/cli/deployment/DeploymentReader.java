@@ -1,8 +1,9 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -40,7 +41,6 @@ public final class DeploymentReader {
   /** What a command needs of a URI with node election, if it has to lead. */
   private static final Set<String> USED_TO_LEAD =
       Set.of(
-          "election",
           "monitorUser",
           "monitorPassword",
           "preset",
@@ -93,7 +93,7 @@ public final class DeploymentReader {
               + ConnectionOptions.URI);
     }
     NamedSettings named = named(values);
-    FailoverConfig group = named.build();
+    ResolvedConfig group = named.build();
     Map<String, String> login = new HashMap<>(values);
     login.keySet().removeAll(List.of("sentinels", "nodes"));
     return new DeploymentAccess(
@@ -123,7 +123,7 @@ public final class DeploymentReader {
   }
 
   private static NamedSettings named(Map<String, String> values) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+    NamedSettings named = new NamedSettings(new ClientDraft());
     named.add(values);
     return named;
   }
@@ -135,11 +135,15 @@ public final class DeploymentReader {
     }
     Map<String, String> all = SettingUri.parse(uri);
     named(all); // what is not used here must be right too
+    boolean elects = ConfiguredMode.isNodeElection(all);
+    if (elects) {
+      election.put("election", "nodes");
+    }
     all.forEach(
         (name, value) -> {
           if (USED.contains(name)) {
             values.put(name, value);
-          } else if (USED_TO_LEAD.contains(name) && ConfiguredMode.isNodeElection(all)) {
+          } else if (elects && USED_TO_LEAD.contains(name)) {
             election.put(name, value);
           }
         });

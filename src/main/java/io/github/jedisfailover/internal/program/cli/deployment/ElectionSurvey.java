@@ -216,7 +216,7 @@ final class ElectionSurvey {
       return List.of();
     }
     CoreInput.Seeds seeds = new CoreInput.Seeds(name, recorded(known), map.seeds().names());
-    if (SavedMajority.of(registers, seeds, 0, false, node -> false).isPresent()) {
+    if (SavedMajority.of(registers, seeds, false, node -> false).isPresent()) {
       return List.of();
     }
     Set<NodeAddress> required = registers.required(seeds);

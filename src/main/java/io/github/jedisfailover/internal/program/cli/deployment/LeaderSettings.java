@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -83,9 +84,13 @@ public final class LeaderSettings {
       List<NodeAddress> more) {
     Map<String, String> settings = new HashMap<>(target.settings());
     Set<NodeAddress> nodes = new TreeSet<>(more);
+    if (election.leader().hasAnnouncedSettings()) {
+      // A leader omits the detection times that it does not use.
+      settings.put(AnnouncedSettings.UNREACHABLE_AFTER, "off");
+      settings.put(AnnouncedSettings.HUNG_AFTER, "off");
+    }
     settings.putAll(election.leader().settings());
     settings.putAll(target.election());
-    settings.put("election", "nodes");
     settings.put("masterName", election.group());
     election
         .stored()

@@ -1,8 +1,9 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
-import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.embedded.ElectionRuntime;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -23,13 +24,14 @@ public final class TemporaryLeader implements AutoCloseable {
   private final ElectionRuntime runtime;
 
   public TemporaryLeader(Map<String, String> settings) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder().clientName("cli"));
+    NamedSettings named = new NamedSettings(new ClientDraft());
+    named.add(Map.of("clientName", "cli"));
     named.add(settings);
-    FailoverConfig config = named.build();
+    ResolvedConfig config = named.build();
 
     runtime =
         new ElectionRuntime(
-            config,
+            config.group(),
             named.monitor().orElseThrow(),
             new EventDispatcher(config.clientName(), List.of()),
             FailoverMetrics.NONE,

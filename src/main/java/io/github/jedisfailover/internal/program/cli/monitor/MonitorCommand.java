@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "JEDIS_FAILOVER_MONITOR_PASSWORD and JEDIS_FAILOVER_LISTENER_REQUIRE_PASS.",
       "",
       "Examples:",
-      "  jedis-failover monitor --nodes a,b,c --set preset=recommended",
+      "  jedis-failover monitor --nodes a,b,c",
       "  jedis-failover monitor --config monitor.yml --sentinel-port 10.0.1.1:26379 \\",
       "    --set sentinelPort.peers=10.0.1.1:26379,10.0.1.2:26379"
     })

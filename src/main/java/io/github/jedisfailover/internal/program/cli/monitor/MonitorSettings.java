@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.monitor;
 
-import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.ConfiguredMode;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -21,8 +22,7 @@ final class MonitorSettings {
    */
   static Map<String, String> of(Map<String, String> given) {
     Map<String, String> settings = new HashMap<>(given);
-    settings.putIfAbsent("election", "nodes");
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+    NamedSettings named = new NamedSettings(new ClientDraft());
     named.add(settings);
     requireNodeElection(settings, named);
     // The application's password may be missing here, and its database needs SELECT.
@@ -30,14 +30,15 @@ final class MonitorSettings {
       settings.compute("user", (name, application) -> given.get("monitorUser"));
       settings.put("password", settings.get("monitorPassword"));
     }
-    settings.keySet().removeIf(name -> name.matches("database|cache\\..*"));
+    settings.keySet().removeIf(name -> name.matches("database|consistency|cache\\..*"));
     settings.put("startTimeout", "0");
-    settings.putIfAbsent("protocol", "resp2"); // There is no time to negotiate it at startup.
+    // This client writes nothing, so only the applications ask for the default 'copies'.
+    settings.putIfAbsent("durability", "async");
     return settings;
   }
 
   private static void requireNodeElection(Map<String, String> settings, NamedSettings named) {
-    if (!"nodes".equalsIgnoreCase(settings.getOrDefault("election", "").strip())
+    if (settings.containsKey("election") && !ConfiguredMode.isNodeElection(settings)
         || settings.containsKey("monitors")
         || settings.containsKey("sentinels")
         || named.staticNodes()) {
@@ -59,7 +60,7 @@ final class MonitorSettings {
   }
 
   private static List<NodeAddress> nodes(Map<String, String> settings) {
-    NamedSettings named = new NamedSettings(FailoverConfig.builder());
+    NamedSettings named = new NamedSettings(new ClientDraft());
     if (settings.containsKey("nodes")) {
       named.add(Map.of("nodes", settings.get("nodes")));
     }

@@ -2,9 +2,8 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  preset: recommended
-  # To keep acknowledged writes through any single failure, at the price of slower writes and less availability:
-  # durability: replicated
+  # For a pure cache, whose writes need not wait for a replica and may be lost in a failover:
+  # durability: async
   user: app
   password: "{{appPassword}}"
   monitor-user: monitor

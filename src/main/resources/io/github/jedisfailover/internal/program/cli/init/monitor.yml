@@ -2,7 +2,6 @@
 jedis-failover:
   master-name: "{{name}}"
   nodes: "{{nodes}}"
-  preset: recommended
   monitor-user: monitor
   monitor-password: "{{monitorPassword}}"
 {{?tls}}  tls: true

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.client.execution.marking.LossAudit.Findings;
 import io.github.jedisfailover.internal.client.execution.marking.LossAudit.Reign;
 import io.github.jedisfailover.internal.client.pool.marker.AcknowledgedWrites.Loss;
+import io.github.jedisfailover.internal.client.pool.marker.MarkerDatabase;
 import io.github.jedisfailover.internal.client.pool.marker.MarkerKey;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
@@ -140,7 +141,7 @@ class LossAuditTest {
             seed -> {
               Random random = new Random(seed * 0x9E3779B97F4A7C15L);
               LossAudit own = new LossAudit();
-              MarkerKey used = new MarkerKey("key", FIRST.runId(), BASE, 0);
+              MarkerKey used = new MarkerKey("key", MarkerDatabase.OWN, FIRST.runId(), BASE, 0);
               own.add(used, FIRST.epoch(), 0);
               int stamps = 1 + random.nextInt(30);
               int kept = random.nextInt(stamps + 1);
@@ -165,7 +166,7 @@ class LossAuditTest {
   }
 
   private MarkerKey newKey() {
-    MarkerKey created = new MarkerKey("key", FIRST.runId(), BASE, now);
+    MarkerKey created = new MarkerKey("key", MarkerDatabase.OWN, FIRST.runId(), BASE, now);
     audit.add(created, FIRST.epoch(), now);
     return created;
   }

@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.client.pool.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.routing.JobsAndLocks;
+import io.github.jedisfailover.internal.client.routing.SharedCommands;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,25 @@ class PendingCommandsTest {
     answered("OK", "value");
     answered("a message");
     assertThat(ended).containsExactly("SET=OK", "GET=value", "news");
+  }
+
+  @Test
+  void aLargeTransactionKeepsItsKeysAndLocksWithoutItsValues() {
+    List<CommandArguments> reported = new ArrayList<>();
+    PendingCommands pending =
+        new PendingCommands((command, reply) -> reported.add(command), evidence);
+    CommandArguments lock =
+        new CommandArguments(Command.SET).key("lock").add(new byte[200_000]).add("NX");
+    pending.sent(new CommandArguments(Command.MULTI));
+    pending.sent(lock);
+    pending.sent(new CommandArguments(Command.EXEC));
+
+    List.of("OK", "QUEUED", List.of("OK")).forEach(pending::answered);
+
+    assertThat(reported).hasSize(1);
+    assertThat(reported.get(0).getKeys()).isEqualTo(lock.getKeys());
+    assertThat(JobsAndLocks.isIn(reported.get(0), "OK")).isTrue();
+    assertThat(SharedCommands.bytes(reported.get(0))).isLessThan(100);
   }
 
   @Test

@@ -12,7 +12,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class MarkerKeyTest {
   private static final long SECOND = 1_000_000_000;
 
-  private final MarkerKey key = new MarkerKey("key", "old", 100, 0);
+  private final MarkerKey key = new MarkerKey("key", MarkerDatabase.OWN, "old", 100, 0);
 
   @ParameterizedTest
   @CsvSource({

@@ -9,8 +9,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 
@@ -20,22 +19,18 @@ class OverdueWriteIT {
 
   private final MonotonicClock clock = MonotonicClock.SYSTEM;
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theSenderWithdrawsOnlyTheDurableWriteThatIsOverdue(boolean batched) throws IOException {
+  @Test
+  void theSenderWithdrawsOnlyTheDurableWriteThatIsOverdue() throws IOException {
     try (RedisServers servers = RedisServers.open();
         DaemonThreads threads = new DaemonThreads("overdue")) {
       RedisNode node = servers.start();
       SharedSocket socket = SharedConnectionTimeoutsIT.connect(node, threads);
       CallQueue queue = new CallQueue(new InFlightLimits(8, 1, 0), clock);
       Thread self = Thread.currentThread();
-      Transport transport =
-          batched
-              ? new SerialBatchRunner(queue, socket, clock, self)
-              : new Multiplexer(queue, socket, clock, self);
-      SharedCall overdue = increment(socket, 1, 0);
-      SharedCall inTime = increment(socket, 10, HOUR);
-      SharedCall notDurable = increment(socket, 100, 0);
+      Multiplexer transport = new Multiplexer(queue, socket, clock, self);
+      SharedCall overdue = increment(1, 0);
+      SharedCall inTime = increment(10, HOUR);
+      SharedCall notDurable = increment(100, 0);
       overdue.withdrawIfLate();
       inTime.withdrawIfLate();
       queue.offer(overdue);
@@ -53,16 +48,12 @@ class OverdueWriteIT {
     }
   }
 
-  private SharedCall increment(SharedSocket socket, int amount, long limit) {
+  private SharedCall increment(int amount, long limit) {
     long now = clock.nanos();
     SharedCall call =
         new SharedCall(
             new CommandArguments(Protocol.Command.INCRBY).key("n").add(amount), 32, true, now);
     call.limit(now + limit, now + HOUR, true);
-    call.goesWith(
-        calls ->
-            calls.forEach(
-                each -> each.replied(socket.connection().executeCommand(each.command()))));
     return call;
   }
 }

@@ -51,9 +51,7 @@ class QueuedCallPauseIT {
         };
     node = servers.start();
     SharedSocket socket = SharedConnectionTimeoutsIT.connect(node, threads);
-    shared =
-        new SharedConnection(
-            socket, new InFlightLimits(1, 1, 0), false, clock, (calls, nanos) -> {});
+    shared = new SharedConnection(socket, new InFlightLimits(1, 1, 0), clock, (calls, nanos) -> {});
     pop("ahead", call -> {});
     await().until(() -> shared.writingSince().isPresent());
     queued = pop("queued", call -> call.mayRead = false);

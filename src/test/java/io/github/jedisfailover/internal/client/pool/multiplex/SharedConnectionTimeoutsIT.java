@@ -34,11 +34,7 @@ class SharedConnectionTimeoutsIT {
       SharedSocket socket = connect(servers.start(), threads);
       SharedConnection shared =
           new SharedConnection(
-              socket,
-              new InFlightLimits(8, 1, 0),
-              false,
-              MonotonicClock.SYSTEM,
-              (calls, nanos) -> {});
+              socket, new InFlightLimits(8, 1, 0), MonotonicClock.SYSTEM, (calls, nanos) -> {});
       assertThat(shared.run(increment())).isEqualTo(SharedCall.State.ANSWERED);
 
       socket.connection().setSoTimeout(1);
@@ -75,8 +71,7 @@ class SharedConnectionTimeoutsIT {
           };
       SharedSocket socket = connect(servers.start(), threads);
       shared.set(
-          new SharedConnection(
-              socket, new InFlightLimits(8, 1, 0), false, clock, (calls, nanos) -> {}));
+          new SharedConnection(socket, new InFlightLimits(8, 1, 0), clock, (calls, nanos) -> {}));
 
       assertThat(shared.get().run(call)).isEqualTo(SharedCall.State.ANSWERED);
       assertThat(call.reply()).isEqualTo(1L);

@@ -134,7 +134,6 @@ class SilentServerIT {
                 new SharedConnection(
                     socket,
                     new InFlightLimits(maxWrites, 1, 0),
-                    false,
                     MonotonicClock.SYSTEM,
                     (calls, nanos) -> {}));
             // At a replica no thread serves the connection, so that a caller is always the reader.

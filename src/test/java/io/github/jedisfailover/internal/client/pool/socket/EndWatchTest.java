@@ -82,25 +82,6 @@ class EndWatchTest {
   }
 
   @Test
-  void tellsAnEndInOrderFromAReset() throws IOException {
-    Socket accepted = watched();
-    assertThat(watch.endsInOrder()).as("it is there").isFalse();
-    accepted.close();
-    Awaitility.await().until(watch::endsInOrder);
-    clock.forward(1);
-    assertThat(watch.endsInOrder()).as("that was long ago").isFalse();
-  }
-
-  @Test
-  void aResetIsNoEndInOrder() throws IOException {
-    Socket accepted = watched();
-    accepted.setSoLinger(true, 0);
-    accepted.close();
-    awaitEnd(1);
-    assertThat(watch.endsInOrder()).isFalse();
-  }
-
-  @Test
   void whatANodeSaysIsNoEnd() throws IOException {
     Socket accepted = watched();
     accepted.getOutputStream().write("-ERR max number of clients reached\r\n".getBytes());

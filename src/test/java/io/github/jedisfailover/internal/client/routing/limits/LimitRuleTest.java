@@ -104,7 +104,6 @@ class LimitRuleTest {
 
     assertThat(end == 0 ? null : sinceStart(end)).isEqualTo(until);
     assertThat(rule.ofTransaction(START, wait).stallEnd()).isEqualTo(end);
-    assertThat(rule.ofBatched(START, START, wait, MILLI).stallEnd()).isEqualTo(end);
   }
 
   /** If any time remained after the timeout, a slow read would be sent again, to the master. */
@@ -136,15 +135,6 @@ class LimitRuleTest {
     assertThat(limits.leaveMillis()).isEqualTo(leave);
     assertThat(List.of(limits.stepMillis(), limits.replyMillis(), limits.silenceMillis()))
         .containsOnly(others);
-  }
-
-  @Test
-  void aBatchedWriteIsSentEarlyEnoughToWaitForItsReplicas() {
-    TimeLimits limits =
-        RULES.get("default").ofBatched(START, START + 8_500 * MILLI, StallWait.NONE, 1_100 * MILLI);
-
-    assertThat(sinceStart(limits.sendBy())).isEqualTo(8_900);
-    assertThat(limits.patient()).isTrue();
   }
 
   @Test

@@ -263,6 +263,28 @@ class MasterTableTest {
     assertOnly(Row.RESTARTED);
   }
 
+  @ParameterizedTest(name = "strict: {0}")
+  @ValueSource(ints = {0, 1})
+  void row6ReplacesAFirstMasterWithAnOlderSnapshotAlsoWithCopies(int strict) {
+    copies = true;
+    settings = settings.with(MasterOption.STRICT, strict);
+    record = GroupRecord.NONE;
+    master = snapshotMaster(MASTER, OFFSET - 1);
+    members(replica(REPLICA_1));
+    assertPromotes(Row.BEHIND, REPLICA_1, REPLICA_1);
+  }
+
+  @Test
+  void strictWaitsForAnOperatorIfTheFirstMasterIsBlank() {
+    copies = true;
+    record = GroupRecord.NONE;
+    master = emptyMaster(MASTER);
+    members(replica(REPLICA_1));
+    assertPromotes(Row.BEHIND, REPLICA_1, REPLICA_1);
+    settings = settings.with(MasterOption.STRICT, 1);
+    assertThat(decide()).isEqualTo(new Decision(Row.GUARDED, Optional.empty(), List.of(REPLICA_1)));
+  }
+
   @Test
   void row4AppliesWhileANewProcessLoadsIfAReplicaIsInSync() {
     master = emptyMaster(MASTER).loading();

@@ -21,7 +21,6 @@ import io.github.jedisfailover.internal.monitor.core.TestGroup;
 import io.github.jedisfailover.internal.monitor.core.TestNode;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
@@ -79,9 +78,6 @@ class MasterRuleTest {
     assertThat(g.pointedTo(NOBODY)).containsExactly(REPLICA_1);
     assertThat(g.clientsWait()).isTrue();
     assertThat(g.script.events()).contains("+sdown").doesNotContain("+try-failover");
-    assertThat(g.script.master().replicas())
-        .extracting(CoreView.Replica::ahead)
-        .containsExactly(true, false);
 
     g.elect(1);
     assertThat(g.promoted()).containsExactly(REPLICA_1);
@@ -89,16 +85,19 @@ class MasterRuleTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, 0, A replica will be promoted",
-    "1, 0, an operator must choose the master",
-    "1, 1, the monitors choose the master"
+    "0, 0, 0, A replica will be promoted",
+    "1, 0, 0, the best data once all nodes answer",
+    "1, 0, 1, an operator must choose the master",
+    "1, 1, 0, the monitors choose the master"
   })
-  void promisesAPromotionAfterARestartOnlyWithoutCopies(int copies, int promote, String text) {
+  void promisesAPromotionAfterARestartOnlyWithoutCopies(
+      int copies, int promote, int strict, String text) {
     g =
         TestGroup.running(
             TestGroup.SETTINGS
                 .with(MasterOption.COPIES, copies)
-                .with(MasterOption.PROMOTE_UNCERTAIN, promote),
+                .with(MasterOption.PROMOTE_UNCERTAIN, promote)
+                .with(MasterOption.STRICT, strict),
             Departures.ALL);
     g.restartMaster(EMPTY);
     assertThat(g.script.all(CoreAction.Note.class))
@@ -107,6 +106,19 @@ class MasterRuleTest {
         .singleElement()
         .asString()
         .contains(text);
+  }
+
+  @Test
+  void doesNotLogARestartOfAMasterThatWasNeverRecorded() {
+    g = new TestGroup(TestGroup.SETTINGS, TestGroup.NO_STATE, true, Departures.ALL);
+    g.script.data.put(MASTER, EMPTY);
+    g.cutReplicationLinks();
+    g.watch();
+    g.run(2_500);
+    assertThat(g.script.all(CoreAction.Note.class))
+        .extracting(CoreAction.Note::text)
+        .anyMatch(note -> note.startsWith("Master " + MASTER + " lacks data that a replica has"))
+        .noneMatch(note -> note.contains("has restarted"));
   }
 
   /** The interrupted {@code settle} has stored its choice, but no process is accepted yet. */

@@ -22,6 +22,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -155,8 +156,10 @@ class RecordExchangeTest {
     assertThat(g.clientsWait()).isFalse();
   }
 
-  @Test
-  void aProcessThatStartedEmptyIsNotMistakenForTheElectedOne() {
+  @ParameterizedTest(name = "copies: {0}")
+  @ValueSource(ints = {0, 1})
+  void aProcessThatStartedEmptyIsNotMistakenForTheElectedOne(int copies) {
+    g = TestGroup.running(TestGroup.SETTINGS.with(MasterOption.COPIES, copies), Departures.ALL);
     missTheElectionOfARestartedReplica();
     g.restart(REPLICA_1, new Data("new", 3, false, 0, "", 0, new Startup(false, 0, 2)));
     g.runConfirmed(4_000, 1, REPLICA_1);

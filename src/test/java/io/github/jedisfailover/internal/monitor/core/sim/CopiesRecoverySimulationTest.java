@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +35,31 @@ class CopiesRecoverySimulationTest {
         });
   }
 
-  /** Two nodes fail here, so the group may need an operator. */
   @Test
-  void noWriteIsLostIfReplicasLagDuringASwitchoverAndBothMastersCrash() {
+  void aReplicaThatWasNeverLinkedToTheNewMasterDoesNotDelayItsReplacement() {
     play(
+        w -> {
+          w.cut(node(w, 2).address, node(w, 0).address, 60_000);
+          w.cut(node(w, 2).address, node(w, 1).address, 60_000);
+          w.runFor(300);
+          switchOver(w, node(w, 1));
+          awaitMasterOtherThan(w, node(w, 0), 2_000);
+          w.runFor(w.random.nextInt(2_000));
+          new Accidents(w).end(node(w, 1), false);
+
+          await(w, "another node is promoted", 10_000, () -> hasMasterBesides(w, node(w, 1)));
+        });
+  }
+
+  private static boolean hasMasterBesides(SimWorld w, SimRedis failed) {
+    return w.nodes.values().stream().anyMatch(n -> n != failed && n.master());
+  }
+
+  /** Two nodes fail here, so a strict group may need an operator. */
+  @Test
+  void strictLosesNoWriteIfReplicasLagDuringASwitchoverAndBothMastersCrash() {
+    play(
+        (any, usual) -> usual.with(MasterOption.STRICT, 1),
         w -> {
           Accidents accidents = new Accidents(w);
           node(w, 2).copying.degrade(true, w.now + w.random.nextInt(2_000));
@@ -146,12 +168,16 @@ class CopiesRecoverySimulationTest {
   }
 
   private static void play(Consumer<SimWorld> script) {
-    Seeds.simulation(10, 50).runInParallel(seed -> play(seed, script));
+    play((any, usual) -> usual, script);
   }
 
-  private static void play(long seed, Consumer<SimWorld> script) {
+  private static void play(SimWorld.Settings settings, Consumer<SimWorld> script) {
+    Seeds.simulation(10, 50).runInParallel(seed -> play(seed, settings, script));
+  }
+
+  private static void play(long seed, SimWorld.Settings settings, Consumer<SimWorld> script) {
     Story story = new Story();
-    SimWorld w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story);
+    SimWorld w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story, settings);
     try {
       SimInstallation.of(w);
       w.nodes.values().forEach(SimRedis::startsAsNobodysReplica);

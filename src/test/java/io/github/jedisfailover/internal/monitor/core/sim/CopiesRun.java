@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Random;
@@ -13,7 +15,14 @@ import java.util.Random;
 final class CopiesRun {
   /** The limits that excuse a run from ending with a master that has all acknowledged writes. */
   enum Exemption {
-    /** Too few replicas can prove that they have the writes, so the monitors wait for settle. */
+    /** A {@link Loss#ALL_HOLDERS_RESTARTED}. */
+    LOSS_AFTER_RESTARTS,
+    /** A {@link Loss#OVERWRITTEN_BY_RESTARTED_MASTER}. */
+    LOSS_BY_FIXED_ROLES,
+    /**
+     * With {@code whenUncertain: strict}, too few replicas can prove that they have the writes, so
+     * the monitors wait for settle.
+     */
     OPERATOR,
     /** The master crashed after an election, before a counted replica had caught up again. */
     OPERATOR_AFTER_ONE_CRASH,
@@ -34,19 +43,35 @@ final class CopiesRun {
   /**
    * @param calm whether the group recovers from each fault before the next one is injected
    */
-  private CopiesRun(long seed, boolean calm, Story story) {
+  private CopiesRun(long seed, boolean calm, Story story, SimWorld.Settings settings) {
     this.calm = calm;
-    w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story);
+    w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story, settings);
+    w.tell("%s", w.settings);
+    if (w.settings.copies() == 0) {
+      w.copies.requestDefault();
+    }
+  }
+
+  /** Most seeds leave {@code copies} unset, and some have {@code whenUncertain: strict}. */
+  private static MasterSettings settings(long seed, MasterSettings usual) {
+    return usual
+        .with(MasterOption.COPIES, seed % 5 < 3 ? 0 : usual.copies())
+        .with(MasterOption.STRICT, seed % 7 < 2 ? 1 : 0);
   }
 
   static CopiesRun of(long seed, boolean calm) {
-    return new CopiesRun(seed, calm, null);
+    return new CopiesRun(seed, calm, null, CopiesRun::settings);
+  }
+
+  /** A run with an explicit {@code copies} and {@code whenUncertain: strict}, whatever the seed. */
+  static CopiesRun strict(long seed) {
+    return new CopiesRun(seed, false, null, (any, usual) -> usual.with(MasterOption.STRICT, 1));
   }
 
   /** Repeats the run and returns a readable trace. */
   static String story(long seed, boolean calm) {
     Story story = new Story();
-    CopiesRun run = new CopiesRun(seed, calm, story);
+    CopiesRun run = new CopiesRun(seed, calm, story, CopiesRun::settings);
     String failure = run.failure();
     return "seed " + seed + ": " + failure + "\n" + story + new DataGoals(run.w).describe();
   }
@@ -63,8 +88,15 @@ final class CopiesRun {
 
   private void play() {
     SimInstallation.of(w);
-    w.fence.begin();
     w.nodes.values().forEach(SimRedis::startsAsNobodysReplica);
+    w.copies.acceptsLosses = !calm && !w.settings.isStrict();
+    // Without the delay of Redis 7.0, the monitors can be too late even for a single restart.
+    boolean delayed = w.nodes.values().stream().allMatch(n -> n.copyMillis > 4_000);
+    if (!w.settings.isStrict() && w.seed % 3 == 0 && (delayed || !calm)) {
+      boolean rewritable = w.random.nextBoolean();
+      w.tell("the servers start with their %s roles", rewritable ? "saved" : "first");
+      w.nodes.values().forEach(node -> node.startsWithItsRole(rewritable));
+    }
     w.faults = !calm && w.random.nextBoolean();
     w.runFor(6_000);
     Accidents accidents = new Accidents(w);
@@ -200,14 +232,22 @@ final class CopiesRun {
       w.runFor(500);
     }
     SimRedis master = w.nodes.get(w.monitors.get(0).master());
+    long before = w.copies.confirmations;
+    for (limit = w.now + LONGEST_END; w.copies.confirmations == before; w.runFor(200)) {
+      w.invariants.check(w.now < limit, "no write is acknowledged");
+    }
     w.invariants.check(w.copies.areAllIn(master), "the last master lacks confirmed writes");
   }
 
   /**
-   * An operator is needed only after several crashes, or after a crash that follows an election.
-   * The acknowledged writes must then still exist.
+   * While all nodes answer, only {@code whenUncertain: strict} needs an operator. It does so only
+   * after several crashes, or after a crash that follows an election. The acknowledged writes must
+   * then still exist.
    */
   private void checkOperatorIsNeeded() {
+    w.invariants.check(
+        w.settings.isStrict() || removed != null,
+        "an operator is needed, although all nodes answer");
     int crashes = w.nodes.values().stream().mapToInt(n -> n.incarnation).sum();
     crashes += removed == null ? 0 : 1;
     afterOneCrash = crashes == 1 && w.monitors.stream().anyMatch(m -> m.masterEpoch() > 0);
@@ -239,6 +279,8 @@ final class CopiesRun {
 
   boolean needed(Exemption exemption) {
     return switch (exemption) {
+      case LOSS_AFTER_RESTARTS -> w.copies.losses.contains(Loss.ALL_HOLDERS_RESTARTED);
+      case LOSS_BY_FIXED_ROLES -> w.copies.losses.contains(Loss.OVERWRITTEN_BY_RESTARTED_MASTER);
       case OPERATOR -> leftToPeople;
       case OPERATOR_AFTER_ONE_CRASH -> afterOneCrash;
       case WRITES_ON_NO_NODE -> writesOnNoNode;

@@ -15,17 +15,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A published master has every write that replicas have acknowledged, also if a leader is paused
- * between its election and the promotion. A failure prints its events, and {@code
- * -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
+ * A published master has every write that a client has acknowledged, also if a leader is paused
+ * between its election and the promotion. Only the default accepts a {@link Loss}. A failure prints
+ * its events, and {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class CopiesSimulationTest {
 
   /** How many of 1,000 runs may need each exemption. */
   private static final Map<Exemption, Integer> CAPS =
       Map.of(
+          Exemption.LOSS_AFTER_RESTARTS,
+          50,
+          Exemption.LOSS_BY_FIXED_ROLES,
+          15,
           Exemption.OPERATOR,
-          240,
+          70,
           Exemption.OPERATOR_AFTER_ONE_CRASH,
           6,
           Exemption.WRITES_ON_NO_NODE,
@@ -57,7 +61,21 @@ class CopiesSimulationTest {
   @ParameterizedTest
   @ValueSource(longs = {25_662, 33_468, 46_580, 87_410, 92_656})
   void losesNoWriteInSeedsThatLongRunsHaveFound(long seed) {
+    assertThat(CopiesRun.strict(seed).failure()).isNull();
     run(seed, false);
+  }
+
+  /** In this run, a delayed command detaches the only surviving replica after its promotion. */
+  @Test
+  void aSurvivorIsChosenAgainAfterItsPromotionWasUndone() {
+    assertThat(run(208, false)).isEmpty();
+  }
+
+  /** In these runs, only former masters still run, and the master has an older snapshot. */
+  @ParameterizedTest
+  @ValueSource(longs = {515, 685})
+  void aFormerMasterOutranksAnOlderSnapshot(long seed) {
+    assertThat(run(seed, false)).doesNotContain(Exemption.OPERATOR);
   }
 
   @Test

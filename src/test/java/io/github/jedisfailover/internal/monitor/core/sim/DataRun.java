@@ -214,6 +214,11 @@ final class DataRun {
       return Verdict
           .COPIED_STRANGER; // Sentinel would promote a copy of another application's data.
     }
+    if (recorded.removed
+        && !recorded.address.equals(monitor.master())
+        && recorded.address.equals(theirs.masterAddress)) {
+      return Verdict.MOVED_MASTER_GONE;
+    }
     boolean empty =
         theirs.data.keys(w.now) == 0
             && !w.settings.text(MasterOption.PROMOTE_UNCERTAIN).equals("1");

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -41,6 +42,7 @@ class DataSimulationTest {
           Map.entry(Verdict.EMPTY_REPLICA, 3),
           Map.entry(Verdict.OUTDATED_DNS, 15),
           Map.entry(Verdict.MISSED_MOVE, 1),
+          Map.entry(Verdict.MOVED_MASTER_GONE, 1),
           Map.entry(Verdict.MASTER_FOUND_LATE, 10),
           Map.entry(Verdict.STRANGER_BY_DNS, 55),
           Map.entry(Verdict.STRANGER_WITHOUT_NAME, 6),
@@ -88,6 +90,20 @@ class DataSimulationTest {
   @Tag("slow")
   void replacesAnUnresolvedNameWithItsAddress(long seed) {
     compare(seed, true);
+  }
+
+  /** These runs reach rare limits, which the checks must recognize. */
+  @ParameterizedTest
+  @CsvSource({
+    "1145361, false, EMPTY_SNAPSHOT",
+    "1145482, true, OPERATOR_PROMOTION",
+    "1150339, true, MOVED_MASTER_GONE"
+  })
+  @Tag("slow")
+  void recognizesARareLimit(long seed, boolean names, Verdict limit) {
+    compare(seed, names);
+
+    assertThat(exemptions).containsKey(limit);
   }
 
   private Seeds.Range compareAll(boolean names) {

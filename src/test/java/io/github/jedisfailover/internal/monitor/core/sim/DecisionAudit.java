@@ -190,11 +190,27 @@ final class DecisionAudit {
     exceptions.add(
         exception
             .or(() -> excuseForMoves(old, theirs, by))
+            .or(() -> excuseForSecondMaster(old, by))
             .orElseThrow(
                 () ->
                     new AssertionError(
                         "%s lacks %d acknowledged writes that Sentinel's choice %s has"
                             .formatted(next, dropped.cardinality(), theirs))));
+  }
+
+  /**
+   * Monitors without state have found only a second master, which an operator had promoted. They
+   * have then replaced that node, and the real master was no candidate.
+   */
+  private Optional<Verdict> excuseForSecondMaster(SimRedis old, SimMonitor by) {
+    SimRedis replaced = w.nodes.get(by.formerMaster);
+    boolean found =
+        epoch == 0
+            && replaced != null
+            && replaced != old
+            && replaced.master()
+            && replaced.order == SimRedis.Order.PEOPLE;
+    return Optional.of(Verdict.OPERATOR_PROMOTION).filter(any -> found);
   }
 
   private Optional<Verdict> excuseForMoves(SimRedis old, SimRedis theirs, SimMonitor by) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.topology.NodeAddress;
 
@@ -67,8 +68,9 @@ final class Goals {
     return w.diskLost
         && w.monitors.stream()
             .flatMap(m -> m.core.view(w.now + m.skew).master(SimWorld.GROUP).stream())
-            .flatMap(g -> g.replicas().stream())
-            .anyMatch(r -> r.instance().address().equals(node) && r.foreign());
+            .filter(g -> g.replicas().stream().anyMatch(r -> r.instance().address().equals(node)))
+            .flatMap(g -> g.readiness().limits().stream())
+            .anyMatch(t -> t.startsWith(Kind.LEFT_OUT.about(node)) && !t.contains("no majority"));
   }
 
   /** Everybody's view, for the message of a failed run. */

@@ -11,6 +11,9 @@ public final class NodeData {
   public static final int SNAPSHOT = SimDisk.Kind.RDB.ordinal();
 
   private final SimDisk disk = new SimDisk();
+  private final Retention retention = new Retention();
+  private boolean isCopyOfVolume;
+  private boolean hasRestarted;
   private final Timeline root;
   private final boolean sinceSeven;
   private DataSet data;
@@ -21,9 +24,18 @@ public final class NodeData {
     private final Timeline line;
     private final long count;
 
-    private Write(DataSet data) {
+    /** The last write of this data set. */
+    Write(DataSet data) {
       line = data.line;
       count = data.writes;
+    }
+
+    public boolean includes(Write other) {
+      return Timeline.common(other.line, other.count, line, count) >= other.count;
+    }
+
+    boolean isIn(DataSet data) {
+      return Timeline.common(line, count, data.line, data.writes) >= count;
     }
 
     @Override
@@ -51,6 +63,19 @@ public final class NodeData {
     return new NodeData(root, disk.kind, sinceSeven);
   }
 
+  /** Returns the data of a node that starts from a snapshot of this node's volume. */
+  public NodeData copyOfVolume() {
+    NodeData copy = sibling();
+    copy.copyAll(this);
+    copy.isCopyOfVolume = true;
+    return copy;
+  }
+
+  /** Whether the data come from {@link #copyOfVolume}, and have not been replicated since. */
+  public boolean isCopyOfVolume() {
+    return isCopyOfVolume;
+  }
+
   /** Returns the saved data of another application, which share no write with this group's. */
   public NodeData foreign(String replicationId) {
     return new NodeData(AOF, sinceSeven, replicationId);
@@ -58,11 +83,31 @@ public final class NodeData {
 
   public Write write() {
     data.write(0);
+    retention.used();
     return new Write(data);
   }
 
   public boolean has(Write write) {
-    return Timeline.common(write.line, write.count, data.line, data.writes) >= write.count;
+    return write.isIn(data);
+  }
+
+  public Write lastWrite() {
+    return new Write(data);
+  }
+
+  /** Whether the node has the write, and has not merely loaded it after a restart. */
+  public boolean keeps(Write write) {
+    return retention.keeps(write, data);
+  }
+
+  /** Whether the node has kept the write until a leader's choice of a master removed it. */
+  public boolean hasDiscarded(Write write) {
+    return retention.hasDiscarded(write);
+  }
+
+  /** Whether the node has kept the write until it copied a master that no leader had accepted. */
+  public boolean wasOverwritten(Write write) {
+    return retention.wasOverwritten(write);
   }
 
   public boolean hasSavePoints() {
@@ -81,8 +126,21 @@ public final class NodeData {
   /** Starts a process. Returns whether a replica then knows its replication offset. */
   public boolean load(String replicationId, boolean replica) {
     data = disk.load(data, root.fork(0), replicationId, replica, sinceSeven);
+    retention.restarted();
+    hasRestarted = true;
     keysLoaded = data.keys();
     return replica && disk.tellsHowFar();
+  }
+
+  public boolean hasRestarted() {
+    return hasRestarted;
+  }
+
+  /** Notes that nothing shows any more that the process has replicated since its restart. */
+  public void loseProof() {
+    if (hasRestarted) {
+      retention.restarted();
+    }
   }
 
   public void promote(String replicationId) {
@@ -94,6 +152,8 @@ public final class NodeData {
     boolean possible = master.data.continues(data);
     if (possible) {
       data.copyNews(master.data);
+      retention.continued(master.retention);
+      isCopyOfVolume = false;
     }
     return possible;
   }
@@ -101,6 +161,17 @@ public final class NodeData {
   /** Creates a replication backlog with this ID, unless there is one. */
   public void prepareFullSync(String replicationId) {
     data.feed(replicationId);
+  }
+
+  /**
+   * Performs a full resynchronization.
+   *
+   * @param decided false if the source has restarted as a master, and no leader has accepted it
+   */
+  public void resynchronize(NodeData master, boolean decided) {
+    retention.replacing(data, master.data, decided);
+    isCopyOfVolume = false;
+    copyAll(master);
   }
 
   public void copyAll(NodeData master) {

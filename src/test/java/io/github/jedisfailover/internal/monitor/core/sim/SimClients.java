@@ -44,6 +44,7 @@ final class SimClients {
     if (takes && w.now >= node.pausedUntil) {
       int id = (int) (w.now * Workload.IDS_PER_SECOND / 1_000) + application;
       node.data.write(id);
+      node.retention.used();
       if (application != FOREIGN) {
         w.audit.acknowledged(node, id, byOperator);
       }

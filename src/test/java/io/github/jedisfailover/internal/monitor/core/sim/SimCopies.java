@@ -1,35 +1,40 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
+import io.github.jedisfailover.internal.base.replication.Acknowledgers;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.ArrayList;
+import io.github.jedisfailover.topology.WritePromise;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Simulates writes that wait for replica acknowledgements. Checks that each master that the
- * monitors publish has all acknowledged writes.
+ * Simulates a client with {@code replicated} writes beside each monitor. Checks that each master
+ * that the monitors publish has all acknowledged writes.
  */
 final class SimCopies {
-  private record Written(SimRedis master, String process, Timeline line, long writes) {
-    boolean isIn(DataSet data) {
-      return Timeline.common(line, writes, data.line, data.writes) >= writes;
-    }
-
-    boolean wasLostInCrashOf(SimRedis node) {
-      return node.reloads.stream().anyMatch(r -> isIn(r.before()) && !isIn(r.after()));
-    }
-  }
+  private static final long REQUEST_MILLIS = 1_000;
 
   private final SimWorld w;
   private final int needed;
-  private final Map<SimMonitor, Written> waiting = new HashMap<>();
-  private final List<Written> confirmed = new ArrayList<>();
+  private final Map<Integer, PendingWrites> pendingOfLife = new HashMap<>();
+  private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
   private final Map<SimRedis, DataSet> atPromotion = new HashMap<>();
   private long newestEpoch;
   private long electedAt;
+
   long confirmations;
   int promotions;
+
+  /** Whether a {@link Loss} is accepted. */
+  boolean acceptsLosses;
+
+  final Set<Loss> losses = EnumSet.noneOf(Loss.class);
 
   SimCopies(SimWorld world, int needed) {
     this.w = world;
@@ -67,67 +72,118 @@ final class SimCopies {
     }
   }
 
-  /** Checks the pending writes and records new ones after each step of replication and writes. */
-  void look() {
-    waiting.values().forEach(this::acknowledgeIfReplicated);
-    waiting.clear();
-    for (SimMonitor m : w.monitors) {
-      SimRedis node = w.takingWritesOf(m);
-      if (node != null) {
-        waiting.put(m, new Written(node, node.runId, node.data.line, node.data.writes));
+  /**
+   * Lets each running client request the default {@code copies} from the voters that it reaches.
+   */
+  void requestDefault() {
+    w.at(REQUEST_MILLIS, this::requestDefault);
+    for (SimMonitor client : w.monitors) {
+      for (SimMonitor voter :
+          client.alive && !client.stalled(w.now) ? w.monitors : List.<SimMonitor>of()) {
+        int life = voter.life;
+        CoreInput request = new CoreInput.Operator(0, new Order.RequestCopies(SimWorld.GROUP));
+        w.send(client.address, voter.address, () -> w.input(voter, life, request));
       }
     }
   }
 
-  private void acknowledgeIfReplicated(Written write) {
-    SimRedis master = write.master();
-    boolean there =
-        master.alive
-            && master.runId.equals(write.process())
-            && master.master()
-            && !master.frozen(w.now);
-    int copies = 0;
-    for (NodeAddress a : w.nodeOrder) {
-      SimRedis r = w.nodes.get(a);
-      boolean feeds = r.alive && master.address.equals(r.masterAddress) && r.copying.up;
-      if (feeds && w.connected(r.address, master.address) && write.isIn(r.data)) {
-        copies++;
+  /** Advances each client after a step of replication and writes. */
+  void look() {
+    for (SimMonitor m : w.monitors) {
+      if (m.alive && !m.stalled(w.now) && m.master() != null) {
+        PendingWrites pending = pendingOfLife.computeIfAbsent(m.life, life -> new PendingWrites());
+        WritePromise promise =
+            m.core
+                .view(w.now + m.skew)
+                .master(SimWorld.GROUP)
+                .map(CoreView.Master::promise)
+                .orElse(WritePromise.NONE);
+        if (promise.holds()) {
+          acknowledge(m, pending, promise.copies());
+          readOffsets(m, pending);
+          write(m, pending);
+        }
       }
     }
-    if (there && copies >= needed) {
+  }
+
+  /** Without the lease no process is known, so each replica must have the write or be stopped. */
+  private void acknowledge(SimMonitor m, PendingWrites pending, int copies) {
+    Set<NodeAddress> replicas = m.replicas();
+    Optional<Set<String>> known =
+        w.fence.hasLease(m, m.master()) ? Optional.empty() : Optional.of(Set.of());
+    Acknowledgers rule = new Acknowledgers(Optional.empty(), copies, replicas, replicas, known);
+    for (NodeData.Write write : pending.acknowledge(m.master(), rule, w.now)) {
       confirmations++;
-      check(master, master.data, "confirms a write");
-      confirmed.removeIf(c -> c.isIn(master.data) && c.line() == write.line());
-      confirmed.add(write);
+      acknowledged.add(write);
+    }
+  }
+
+  private void readOffsets(SimMonitor m, PendingWrites pending) {
+    for (NodeAddress address : pending.isEmpty() ? List.<NodeAddress>of() : w.nodeOrder) {
+      SimRedis node = w.nodes.get(address);
+      boolean reached = w.connected(m.address, address);
+      if (reached && node.answersSince(w.now) && !node.copying.transfers(w.now)) {
+        pending.reported(address, node.runId, node.info(List.of(), w.now).data());
+      } else {
+        pending.failed(address, reached && !node.alive);
+      }
+    }
+  }
+
+  private void write(SimMonitor m, PendingWrites pending) {
+    SimRedis node = w.takingWritesOf(m);
+    if (node != null && w.now >= node.pausedUntil && !node.loading(w.now)) {
+      if (m.masterEpoch() >= newestEpoch) {
+        check(node, node.data, "accepts a write");
+      }
+      pending.add(
+          new NodeData.Write(node.data), node.address, node.info(List.of(), w.now).data(), w.now);
     }
   }
 
   private void check(SimRedis master, DataSet data, String what) {
-    for (Written c : confirmed) {
-      if (!c.isIn(data)) {
+    NodeData.Write last = new NodeData.Write(data);
+    List<NodeData.Write> lost = acknowledged.missingFrom(last);
+    for (NodeData.Write write : lost) {
+      List<SimRedis> keepers = keepers(write);
+      if (!acceptsLosses || !keepers.isEmpty()) {
         throw new AssertionError(
-            master
-                + " "
-                + what
-                + " and lacks one that copies had confirmed: write "
-                + c.writes()
-                + " of "
-                + c.master()
-                + ", has "
-                + data);
+            "%s (%s) %s, and lacks the acknowledged %s, which %s had without a restart"
+                .formatted(master, data, what, write, keepers));
       }
+      boolean overwritten =
+          w.nodes.values().stream().anyMatch(n -> n.retention.wasOverwritten(write));
+      losses.add(overwritten ? Loss.OVERWRITTEN_BY_RESTARTED_MASTER : Loss.ALL_HOLDERS_RESTARTED);
     }
+    if (!lost.isEmpty()) {
+      w.tell("%s lacks the acknowledged %s: %s", master, lost.get(0), losses);
+      acknowledged.retainOnly(last);
+    }
+  }
+
+  private List<SimRedis> keepers(NodeData.Write write) {
+    return w.nodeOrder.stream()
+        .map(w.nodes::get)
+        .filter(n -> n.retention.keeps(write, n.data) || n.retention.hasDiscarded(write))
+        .toList();
   }
 
   /** Whether each acknowledged write that no node has was lost in more crashes than it survives. */
   boolean areLostOnlyInCrashes() {
-    return confirmed.stream()
-        .filter(c -> w.nodes.values().stream().noneMatch(n -> c.isIn(n.data)))
-        .allMatch(c -> w.nodes.values().stream().filter(c::wasLostInCrashOf).count() > needed);
+    return w.nodes.values().stream()
+        .flatMap(n -> acknowledged.missingFrom(new NodeData.Write(n.data)).stream())
+        .filter(write -> w.nodes.values().stream().noneMatch(n -> write.isIn(n.data)))
+        .allMatch(
+            write -> w.nodes.values().stream().filter(n -> lostInCrash(n, write)).count() > needed);
   }
 
-  /** Whether the master has all acknowledged writes. Called after the faults have ended. */
+  private static boolean lostInCrash(SimRedis node, NodeData.Write write) {
+    return node.reloads.stream().anyMatch(r -> write.isIn(r.before()) && !write.isIn(r.after()));
+  }
+
+  /** Whether the master has all acknowledged writes, except for the accepted losses. */
   boolean areAllIn(SimRedis master) {
-    return confirmed.stream().allMatch(c -> c.isIn(master.data));
+    return acknowledged.areAllIn(new NodeData.Write(master.data));
   }
 }

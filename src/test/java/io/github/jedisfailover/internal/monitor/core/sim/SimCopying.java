@@ -123,6 +123,7 @@ final class SimCopying {
   }
 
   void linked(SimRedis master) {
+    node.retention.continued(master.retention);
     source = master;
     up = true;
     wasUp = true;

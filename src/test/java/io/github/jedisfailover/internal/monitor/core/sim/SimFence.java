@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.discovery.LocalVoterStatuses;
 import io.github.jedisfailover.internal.discovery.lease.SimulatedLease;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -86,6 +87,10 @@ final class SimFence {
     }
     confirmed += stands ? 1 : 0;
     refused += replaced ? 1 : 0;
+  }
+
+  boolean hasLease(SimMonitor client, NodeAddress master) {
+    return lease(client).stands(master, w.now);
   }
 
   private SimulatedLease lease(SimMonitor client) {

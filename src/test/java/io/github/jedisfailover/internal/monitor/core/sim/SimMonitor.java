@@ -14,6 +14,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One monitor process: its core, its disk, its links; it may be down or stalled. */
 final class SimMonitor {
@@ -46,6 +49,9 @@ final class SimMonitor {
 
   /** What its clients were told last. */
   private TopologySnapshot told = TopologySnapshot.UNKNOWN;
+
+  /** The master that it published before the present one; {@code null} if there was none. */
+  NodeAddress formerMaster;
 
   private NodeAddress master;
   private MasterProcess process = MasterProcess.HELD;
@@ -94,12 +100,18 @@ final class SimMonitor {
   void tell(TopologySnapshot next, MasterProcess mayBeUsed) {
     told = next;
     process = mayBeUsed;
-    master = next.master().map(NodeView::address).orElse(null);
+    NodeAddress address = next.master().map(NodeView::address).orElse(null);
+    formerMaster = Objects.equals(master, address) ? formerMaster : master;
+    master = address;
   }
 
   /** Where its clients write; {@code null} if they wait. */
   NodeAddress master() {
     return master;
+  }
+
+  Set<NodeAddress> replicas() {
+    return told.replicas().stream().map(NodeView::address).collect(Collectors.toSet());
   }
 
   long masterEpoch() {

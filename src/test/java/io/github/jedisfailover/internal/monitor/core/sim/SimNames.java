@@ -270,14 +270,6 @@ final class SimNames {
   }
 
   private void noteReasons() {
-    strangers.forEach(
-        (node, reasons) -> {
-          for (SimMonitor m : w.monitors) {
-            if (m.alive) {
-              reasonToMistake(m, node).ifPresent(reason -> reasons.putIfAbsent(m, reason));
-            }
-          }
-        });
     w.monitors.forEach(this::persisted);
   }
 
@@ -335,10 +327,16 @@ final class SimNames {
     }
   }
 
-  /** A monitor passes a stranger that it has recorded on to the other monitors. */
+  /**
+   * A monitor's reason to mistake a stranger can begin and end between two looks. It passes a
+   * stranger that it has recorded on to the other monitors.
+   */
   void persisted(SimMonitor m) {
     strangers.forEach(
         (node, reasons) -> {
+          if (m.alive) {
+            reasonToMistake(m, node).ifPresent(reason -> reasons.putIfAbsent(m, reason));
+          }
           if (reasons.containsKey(m) && stored(m).filter(g -> has(g, node)).isPresent()) {
             recorded.putIfAbsent(node, reasons.get(m));
           }

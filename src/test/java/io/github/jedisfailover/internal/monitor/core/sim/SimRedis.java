@@ -35,6 +35,7 @@ final class SimRedis {
 
   final SimDisk disk = new SimDisk();
   final SimCopying copying = new SimCopying(this);
+  final Retention retention = new Retention();
   private final Timeline root;
   DataSet data;
 
@@ -150,6 +151,7 @@ final class SimRedis {
   }
 
   private void reload(DataSet loaded) {
+    retention.restarted();
     reloads.add(new Reload(data.copy(), loaded.copy()));
     data = loaded;
   }
@@ -186,10 +188,14 @@ final class SimRedis {
     return writesAtStart == 0;
   }
 
-  /** Redis 6.2, and a master that never had a replica, then look as if the volume was lost. */
+  /**
+   * Whether the snapshot had no keys, or all of them have expired before the first write. Redis
+   * 6.2, and a master that never had a replica, then look as if the volume was lost.
+   */
   boolean loadedEmptySnapshotWithoutId() {
     boolean snapshot = disk.kind != SimDisk.Kind.AOF && writesAtStart > 0;
-    return snapshot && !loadedPosition && keysLoaded == 0 && master();
+    boolean empty = keysLoaded == 0 || data.keys() == 0 && data.writes == writesAtStart;
+    return snapshot && !loadedPosition && empty && master();
   }
 
   /** The writes that it has, or that its next process will load. */
@@ -273,6 +279,12 @@ final class SimRedis {
     hasFile = false;
   }
 
+  /** Replaces {@link #startsAsNobodysReplica} with the role that the node has now. */
+  void startsWithItsRole(boolean rewritable) {
+    configured = masterAddress;
+    hasFile = rewritable;
+  }
+
   /** {@code CONFIG REWRITE}. */
   void rewrite() {
     if (hasFile) {
@@ -282,10 +294,11 @@ final class SimRedis {
   }
 
   /** A whole copy has arrived; that of a later version cannot be read. */
-  void takeCopy(SimRedis master) {
+  void takeCopy(SimRedis master, boolean decided) {
     if (version < master.version) {
       data.lose(root.fork(0));
     } else {
+      retention.replacing(data, master.data, decided);
       data.copyAll(master.data);
       keysLoaded = data.keys();
       disk.received(data);

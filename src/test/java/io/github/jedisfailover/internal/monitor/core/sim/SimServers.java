@@ -295,7 +295,9 @@ final class SimServers {
     if (node.copying.step(reach ? master : null, w.now)) {
       DataSet before = node.data.copy();
 
-      node.takeCopy(master);
+      boolean restarted = master.master() && master.order == SimRedis.Order.ITS_FILE;
+      node.takeCopy(
+          master, !restarted || w.monitors.stream().anyMatch(m -> w.takingWritesOf(m) == master));
       w.tell("%s has copied %s: from %s to %s", node, master, before, node.data);
     }
   }

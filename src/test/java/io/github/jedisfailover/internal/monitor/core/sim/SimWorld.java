@@ -65,7 +65,7 @@ final class SimWorld extends SimNet {
   /** Confirmed writes; {@code null} unless the group counts copies. */
   final SimCopies copies;
 
-  /** Idle until it is begun. */
+  /** Idle until it is begun, unless the group counts copies. */
   final SimFence fence;
 
   /** A master has come back without anything. */
@@ -129,12 +129,14 @@ final class SimWorld extends SimNet {
     boolean byMajority = random.nextBoolean() || mixed;
     int quorum = byMajority ? monitorCount / 2 + 1 : 2;
     invariants = new Invariants(monitorCount, quorum);
-    copies = copyCount > 0 ? new SimCopies(this, copyCount) : null;
     settings =
         chosen.of(
             seed,
             new MasterSettings(GROUP, quorum, 1_000, 3_000, 1 + random.nextInt(2))
                 .with(MasterOption.COPIES, copyCount));
+    // The default copies are 2 only from five nodes on.
+    nodeCount = copyCount == 2 && settings.copies() == 0 ? 5 : nodeCount;
+    copies = copyCount > 0 ? new SimCopies(this, Math.max(1, settings.copies())) : null;
     NodeAddress first = new NodeAddress("10.0.0.1", 7000);
     line = Timeline.first(100, histories ? Workload.any(random) : Workload.GROWING);
     for (int i = 0; i < nodeCount; i++) {
@@ -158,6 +160,9 @@ final class SimWorld extends SimNet {
     names = new SimNames(this, named);
     monitors.forEach(m -> start(m, false));
     at(50, servers::replicate);
+    if (copies != null) {
+      fence.begin();
+    }
   }
 
   void start(SimMonitor m, boolean forget) {

@@ -17,6 +17,8 @@ enum Verdict {
   EMPTY_REPLICA("worse: a replica without keys that has not joined the last master looks blank"),
   OUTDATED_DNS("worse: under an outdated DNS answer, another node is taken for the master"),
   MISSED_MOVE("worse: the master moved again before DNS showed its first move"),
+  MOVED_MASTER_GONE(
+      "worse: a moved master is destroyed before it is accepted, so its replica looks foreign"),
   MASTER_FOUND_LATE("worse: after a restart of all nodes, DNS shows the master after downAfter"),
   STRANGER_BY_DNS("worse: an outdated DNS answer leads to a stranger, which is taken for a node"),
   STRANGER_WITHOUT_NAME("worse: a stranger is taken for a node whose name the monitor never saw"),

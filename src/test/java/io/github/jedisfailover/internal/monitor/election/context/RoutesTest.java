@@ -40,7 +40,7 @@ class RoutesTest {
         new PersistentState.Group("g", master, 0, 0, List.of(), List.of());
     Members members = Members.of(Set.of(master));
     return new ElectionRecord(
-        "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false);
+        "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false, true);
   }
 
   @Test

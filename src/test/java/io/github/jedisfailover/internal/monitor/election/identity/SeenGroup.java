@@ -156,7 +156,8 @@ final class SeenGroup {
         state,
         List.of(),
         List.copyOf(labels),
-        false);
+        false,
+        true);
   }
 
   Lookup lookup() {

@@ -43,7 +43,8 @@ class AnnouncerTest implements LeaderLinks.Listener {
     Members members = Members.of(Set.of(MASTER.address(), REPLICA.address()));
     ElectionRecord record =
         new ElectionRecord(
-            "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false);
+            "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false,
+            true);
     Announcer announcer = new Announcer(context, record, heartbeat -> {}, Map::of);
     LeaderLinks links =
         new LeaderLinks(context, "0", record, List.of(), new HistoryKeeper(Author.NONE), this);

@@ -29,7 +29,8 @@ class CommitsTest {
   private static final Members MEMBERS = Members.of(Set.of(A, B, C));
   private static final ElectionRecord FIRST =
       new ElectionRecord(
-          "id", 1, 0, MEMBERS, 0, 1_000, false, true, 0, group(A), List.of(), List.of(), false);
+          "id", 1, 0, MEMBERS, 0, 1_000, false, true, 0, group(A), List.of(), List.of(), false,
+          true);
   private static final List<CoreAction> PROMOTION =
       List.of(new CoreAction.MakeMaster(new Target.Redis("g", B), false));
 

@@ -42,7 +42,8 @@ class MembershipRuleTest {
         group,
         List.of(),
         List.of(),
-        false);
+        false,
+        true);
   }
 
   private static List<NodeReport> answering(NodeAddress... nodes) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.testsupport.Seeds;
@@ -102,7 +103,7 @@ final class RandomRecords {
         new Members(
             Set.copyOf(nodes),
             Set.copyOf(nodes.subList(random.nextInt(nodes.size()), nodes.size()))),
-        random.nextInt(ElectionChannels.MAX_COPIES + 1),
+        random.nextInt(CopiesWish.MAX_COPIES + 1),
         100 + random.nextInt(3_600_000),
         random.nextBoolean(),
         random.nextBoolean(),
@@ -119,6 +120,7 @@ final class RandomRecords {
                         random.nextBoolean(),
                         some(List.copyOf(names.keySet()), random)))
             .toList(),
+        random.nextBoolean(),
         random.nextBoolean());
   }
 
@@ -151,7 +153,8 @@ final class RandomRecords {
         group(nodes, 17, 17, known, replicas),
         List.of(),
         List.of(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        true);
   }
 
   private static PersistentState.Group group(

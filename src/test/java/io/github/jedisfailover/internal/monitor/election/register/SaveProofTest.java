@@ -57,8 +57,41 @@ class SaveProofTest {
   }
 
   @Test
+  void coversTheAttachedReplicasOnlyOfALeaderThatSavesThem() {
+    ElectionRecord labelled =
+        withMark(record.withCopies(1).with(record.group().withAttached(List.of(OTHER))), true);
+    ElectionRecord removed = labelled.with(labelled.group().withAttached(List.of()));
+    SaveProof marked = afterRewrite(with(saved.promised(), labelled).text()).orElseThrow();
+    SaveProof released =
+        afterRewrite(with(saved.promised(), withMark(labelled, false)).text()).orElseThrow();
+
+    assertThat(marked.covers(with(saved.promised(), labelled))).isTrue();
+    assertThat(marked.covers(with(saved.promised(), removed))).isFalse();
+    assertThat(released.covers(with(saved.promised(), withMark(removed, false)))).isTrue();
+    assertThat(released.covers(with(saved.promised(), labelled))).isFalse();
+  }
+
+  private static ElectionRecord withMark(ElectionRecord r, boolean savesAttached) {
+    return new ElectionRecord(
+        r.groupId(),
+        r.term(),
+        r.sequence(),
+        r.members(),
+        r.copies(),
+        r.downAfterMillis(),
+        r.suspect(),
+        r.confirmed(),
+        r.currentEpoch(),
+        r.group(),
+        r.promotions(),
+        r.labels(),
+        r.paused(),
+        savesAttached);
+  }
+
+  @Test
   void aNewPartOfTheDecisiveStateMustBeAddedToTheDigest() {
-    assertThat(DecisiveState.class.getRecordComponents()).hasSize(8);
+    assertThat(DecisiveState.class.getRecordComponents()).hasSize(9);
   }
 
   @Test

@@ -49,7 +49,6 @@ class SavedMajorityTest {
     return SavedMajority.of(
             new Registers(reports, "shop", nodes, newest),
             new CoreInput.Seeds("shop", nodes, Map.of()),
-            0,
             false,
             exited -> true)
         .isPresent();
@@ -92,7 +91,8 @@ class SavedMajorityTest {
         group,
         List.of(),
         labels,
-        false);
+        false,
+        true);
   }
 
   private static NodeAddress address(int host) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -25,6 +26,15 @@ final class AbandonedNodes {
   void end(Consumer<SimNode> kill) {
     originals.forEach(original -> kill.accept(original.process()));
     ended = true;
+  }
+
+  /**
+   * Whether the node has not replicated since its snapshot, after which its original has written.
+   */
+  boolean hasOnlySnapshotBefore(SimNode node, NodeData.Write write) {
+    return node.data.isCopyOfVolume()
+        && originals.stream()
+            .anyMatch(o -> o.name().equals(node.name) && o.process().data.has(write));
   }
 
   /** Whether an original of this node has saved such a record after the snapshot, and has ended. */

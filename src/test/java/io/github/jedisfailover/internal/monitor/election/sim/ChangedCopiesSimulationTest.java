@@ -122,6 +122,8 @@ class ChangedCopiesSimulationTest {
       setup = Setup.random(clock);
     }
     ElectionWorld world = new ElectionWorld(clock, setup, story);
+    world.strict = seed % 2 == 0;
+    world.acceptsLosses = !world.strict;
     deployUnderFaults(world);
     return world.count(Tally.ACKNOWLEDGED_WRITES);
   }

@@ -55,6 +55,7 @@ final class ElectionRun implements RandomRun {
     world.hungAfter = watchesHangs ? HUNG_AFTER : 0;
     world.unreachableAfter = watchesKernel ? UNREACHABLE_AFTER : 0;
     world.promotesUncertain = seed % 5 == 1 && OrdinaryCrashes.survivesRestartOfAll(setup);
+    world.chooseDurability(seed);
     faults = new ElectionFaults(world);
   }
 
@@ -164,7 +165,7 @@ final class ElectionRun implements RandomRun {
       faults.crashed.add(next);
       faults.start(next);
     }
-    if (world.setup.copies() > 0) {
+    if (world.strict) {
       // No replica can prove its data. The operator chooses, and the master's disk must be intact.
       new Ending(world, faults.crashed).awaitHealthOrOperator();
     } else {

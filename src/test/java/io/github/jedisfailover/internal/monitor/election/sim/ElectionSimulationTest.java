@@ -29,6 +29,7 @@ class ElectionSimulationTest {
 
   private static final Seeds SCRIPT_SEEDS = Seeds.simulation(30, 500);
 
+  private static final Seeds SINGLE_FAULT_SEEDS = Seeds.simulation(50, 500);
   private static final Seeds FIXED_ROLE_SEEDS = Seeds.simulation(30, 200);
 
   /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
@@ -44,7 +45,12 @@ class ElectionSimulationTest {
           Map.entry(Tally.WRITES_ON_NO_DISK, 12),
           Map.entry(Tally.BEYOND_ASSUMPTION, 80),
           Map.entry(Tally.OPERATOR_FOR_MEMBERS, 60),
-          Map.entry(Tally.OPERATOR_FOR_DATA, 205),
+          Map.entry(Tally.LOSSES_AFTER_RESTARTS, 20),
+          Map.entry(Tally.LOSSES_BY_FIXED_ROLES, 20),
+          Map.entry(Tally.LOSSES_WITHOUT_LEADER, 3),
+          Map.entry(Tally.LOSSES_BY_EARLIER_DISK, 1),
+          Map.entry(Tally.OPERATOR_FOR_DATA, 35),
+          Map.entry(Tally.OPERATOR_WITH_STRICT, 75),
           Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 3),
           Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 110),
           Map.entry(Tally.NODE_LEFT_OUT, 5));
@@ -62,7 +68,12 @@ class ElectionSimulationTest {
           Map.entry(Tally.WRITES_ON_NO_DISK, 1),
           Map.entry(Tally.BEYOND_ASSUMPTION, 3),
           Map.entry(Tally.OPERATOR_FOR_MEMBERS, 3),
-          Map.entry(Tally.OPERATOR_FOR_DATA, 190),
+          Map.entry(Tally.LOSSES_AFTER_RESTARTS, 15),
+          Map.entry(Tally.LOSSES_BY_FIXED_ROLES, 10),
+          Map.entry(Tally.LOSSES_WITHOUT_LEADER, 0),
+          Map.entry(Tally.LOSSES_BY_EARLIER_DISK, 0),
+          Map.entry(Tally.OPERATOR_FOR_DATA, 10),
+          Map.entry(Tally.OPERATOR_WITH_STRICT, 150),
           Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 35),
           Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 3),
           Map.entry(Tally.NODE_LEFT_OUT, 2));
@@ -73,7 +84,8 @@ class ElectionSimulationTest {
     SLOW,
     SCRIPTS,
     RESTARTS,
-    FIXED_ROLES;
+    FIXED_ROLES,
+    SINGLE_FAULTS;
 
     RandomRun run(long seed, StringBuilder story) {
       return switch (this) {
@@ -82,6 +94,7 @@ class ElectionSimulationTest {
         case SCRIPTS -> ElectionRun.withScripts(seed, story);
         case RESTARTS -> new RestartRun(seed, story);
         case FIXED_ROLES -> new FixedRolesRun(seed, story);
+        case SINGLE_FAULTS -> new SingleFaultRun(seed, story);
       };
     }
   }
@@ -195,6 +208,19 @@ class ElectionSimulationTest {
                     sums, Map.of(Tally.FAILOVERS, seeds, Tally.DEMANDED_RECOVERIES, seeds)));
   }
 
+  @Test
+  @Tag("random")
+  void losesNoWriteInASingleFault() {
+    play(Kind.SINGLE_FAULTS, SINGLE_FAULT_SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertAtLeast(
+                  sums, Map.of(Tally.FAILOVERS, seeds / 2, Tally.ACKNOWLEDGED_WRITES, seeds * 100));
+              assertThat(sums.get(Tally.EXCUSED_LOSSES) + sums.get(Tally.OUTDATED_FILES)).isZero();
+            });
+  }
+
   private Seeds.Range play(Kind kind, Seeds seeds) {
     Seeds.Range range = seeds.runInParallel(seed -> play(kind, seed));
     System.out.printf("simulation of node election (%s): %s, %s%n", kind, range, sums);
@@ -273,37 +299,33 @@ class ElectionSimulationTest {
     assertThat(run.world().count(Tally.DEMANDED_RECOVERIES)).isPositive();
   }
 
-  /** In this run, a new client is paused for most of its first survey, and a stranger is first. */
+  /**
+   * In this run, a reinstated master crashes before its best replica has its new replication ID.
+   */
   @Test
-  void aPausedClientsSurveyWaitsForTheOtherNodes() {
-    RandomRun run = Kind.NAMES.run(102_649, null);
+  void aReplicaWithTheReplicationIdFromBeforeAnAbortedSwitchoverIsASurvivor() {
+    RandomRun run = Kind.SLOW.run(2_000_009, null);
+
     run.play();
-    assertThat(run.world().count(Tally.STRANGERS)).isPositive();
+
+    assertThat(run.world().count(Tally.LOSSES_AFTER_RESTARTS)).isZero();
   }
 
-  /** In this run, a master with {@code copies} restarts at a new address during a pause. */
-  @Test
-  void aMovedMasterWithCopiesIsNotReplacedDuringAPause() {
-    RandomRun run = withVerdicts(Kind.NAMES.run(1_050_017, null), 1_050_017);
+  /** In these runs, all nodes restart, and the master returns at another address with less data. */
+  @ParameterizedTest
+  @ValueSource(longs = {3_000_203, 3_000_406})
+  void aNewerSnapshotOutranksThatOfAMovedMaster(long seed) {
+    RandomRun run = withVerdicts(Kind.FIXED_ROLES.run(seed, null), seed);
     run.play();
-    assertThat(run.world().count(Tally.STRANGERS)).isPositive();
+    assertThat(run.world().count(Tally.MOVES)).isPositive();
   }
 
-  /** In this run, the master and a replica are recreated from snapshots, and then end. */
+  /** In this run, the master returns at a removed replica's address, and no replica is proven. */
   @Test
-  void clientsWaitWhileOnlyAbandonedNodesHaveAnAcknowledgedWrite() {
-    RandomRun run = Kind.SLOW.run(960_348, null);
+  void aMasterAtARemovedMembersAddressEndsTheWait() {
+    RandomRun run = withVerdicts(Kind.NAMES.run(5_000_283, null), 5_000_283);
     run.play();
-    assertThat(run.world().count(Tally.OPERATOR_FOR_DATA)).isOne();
-    assertThat(run.world().count(Tally.WRITES_ON_NO_DISK)).isOne();
-  }
-
-  /** In this run, only two abandoned nodes save a pause, and their successors then vote. */
-  @Test
-  void theSnapshotOfAnAbandonedNodeCountsAsARestoredDisk() {
-    RandomRun run = Kind.SLOW.run(960_961, null);
-    run.play();
-    assertThat(run.world().count(Tally.OUTDATED_FILES)).isOne();
+    assertThat(run.world().count(Tally.OPERATOR_FOR_DATA)).isZero();
   }
 
   @Test

@@ -1,9 +1,10 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
+import io.github.jedisfailover.internal.monitor.core.sim.Loss;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.core.sim.SimDns;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
-import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,6 +61,21 @@ final class ElectionWorld {
   /** The {@code copies} of the clients that start from now on. */
   int copies;
 
+  /** Whether those clients leave {@code copies} unset instead. {@link #copies} must be 1. */
+  boolean hasDefaultCopies;
+
+  /** Whether the clients that start from now on have {@code whenUncertain: strict}. */
+  boolean strict;
+
+  /** The {@code restartGrace} of the clients that start from now on. */
+  int restartGrace;
+
+  /** Whether a {@link Loss} is accepted. */
+  boolean acceptsLosses;
+
+  /** Whether servers start with the role in their file, even with {@code copies}. */
+  boolean keepsRoles;
+
   /** The setting of the clients that start from now on. */
   int downAfter;
 
@@ -71,6 +87,9 @@ final class ElectionWorld {
 
   /** Whether the clients that start from now on have {@code whenUncertain: promote}. */
   boolean promotesUncertain;
+
+  /** The setting of the clients that start from now on. */
+  int failoverTimeout = Setup.FAILOVER_TIMEOUT;
 
   /** The setting of the clients that start from now on. */
   boolean mayLead = true;
@@ -118,6 +137,28 @@ final class ElectionWorld {
     clock.after(REPLICATION_MILLIS, this::replicate);
   }
 
+  /** Most runs with {@code copies} get the defaults, and some get {@code whenUncertain: strict}. */
+  void chooseDurability(long seed) {
+    if (copies > 0) {
+      hasDefaultCopies = copies == 1 && seed % 19 >= 4;
+      strict = !promotesUncertain && seed % 17 < 5;
+      keepsRoles = !strict && !promotesUncertain && seed % 23 < 8;
+      acceptsLosses = !strict;
+      log("default copies: %s, strict: %s, roles: %s", hasDefaultCopies, strict, keepsRoles);
+    }
+  }
+
+  boolean startsWithoutRole() {
+    return setup.naming() == Setup.Naming.WITHOUT_ROLE || setup.copies() > 0 && !keepsRoles;
+  }
+
+  /** Whether the client knows that the leader applies the {@code copies} of the newest clients. */
+  boolean appliesCopies(SimClient client) {
+    return hasDefaultCopies
+        ? client.status.copies() >= CopiesWish.DEFAULT.among(records.committed.members().size())
+        : client.status.copies() == copies;
+  }
+
   private static NodeAddress address(int index) {
     return new NodeAddress("10.0.0." + index, 6379);
   }
@@ -156,21 +197,16 @@ final class ElectionWorld {
 
   SimClient addClient(List<NodeAddress> seeds, boolean usesLease, SimResolver resolver) {
     SimClient client =
-        new SimClient(this, (mayLead ? "client " : "job ") + ++startedClients, usesLease, resolver);
+        new SimClient(this, (mayLead ? "client " : "job ") + ++startedClients, resolver);
     (mayLead ? clients : jobs).add(client);
     client.configure(seeds);
     if (setup.hasNames()) {
       client.watchNames();
     }
-    useLease(client);
-    return client;
-  }
-
-  private static void useLease(SimClient client) {
-    if (client.usesLease) {
-      client.feed(new ElectionInput.LeaseUsed());
-      client.after(10_000, () -> useLease(client));
+    if (usesLease) {
+      EarlierLease.keep(this, client);
     }
+    return client;
   }
 
   /** Returns {@code null} for an address without a server. */

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -56,6 +57,7 @@ final class Ending {
 
   void awaitHealthOrOperator() {
     if (await(() -> isReported(isServing() ? "is not made a replica" : SETTLE))) {
+      awaitAcknowledgements();
       return;
     }
     if (!isServing()) {
@@ -66,11 +68,23 @@ final class Ending {
       world.check(isReported("is not made a replica"), "LIVE: %s", problem());
       world.check(!crashed.isEmpty(), "LIVE: %s, although no node has crashed", problem());
       world.check(
-          !world.setup.startsWithoutRole()
+          !world.startsWithoutRole()
               || world.count(Tally.COPIED_STRANGERS) + world.count(Tally.MISTAKEN_STRANGERS) > 0,
           "LIVE: %s, although the servers start without a role",
           problem());
       world.count(Tally.NODE_LEFT_OUT, 1);
+    }
+  }
+
+  /** Each client of a healthy group must acknowledge writes, unless it waits for no replica. */
+  void awaitAcknowledgements() {
+    long end = world.clock.now + (long) stretch * LIMIT_MILLIS;
+    for (SimClient client : world.clientsAndJobs()) {
+      long before = client.acknowledgedWrites;
+      do {
+        world.check(world.clock.now < end, "LIVE: %s acknowledges no write", client);
+        world.clock.run(LOOK_MILLIS);
+      } while (client.acknowledgers().isPresent() && client.acknowledgedWrites == before);
     }
   }
 
@@ -137,7 +151,32 @@ final class Ending {
         "LIVE: an operator is needed, although the master has not failed");
     world.check(
         !hasProvenReplicas(), "LIVE: an operator is needed, although the replicas have all data");
-    return Tally.OPERATOR_FOR_DATA;
+    world.check(
+        world.strict || isNodeMissing(),
+        "LIVE: an operator is needed, although all members answer");
+    return world.strict ? Tally.OPERATOR_WITH_STRICT : Tally.OPERATOR_FOR_DATA;
+  }
+
+  /** Whether a node that may alone have the newest writes is gone, or cannot be recognized. */
+  private boolean isNodeMissing() {
+    ElectionRecord record = world.records.committed;
+    return Stream.concat(Stream.of(record.master()), record.group().attached().stream())
+        .anyMatch(address -> !answers(record, address));
+  }
+
+  /** The node may have moved, if the record has its host name. */
+  private boolean answers(ElectionRecord record, NodeAddress address) {
+    NodeAddress name =
+        record.group().nodes().names().entrySet().stream()
+            .filter(entry -> entry.getValue().equals(address))
+            .map(Map.Entry::getKey)
+            .findFirst()
+            .orElse(address);
+    SimNode node = world.node(name);
+    return node != null
+        && !node.removed
+        && !node.replication.hasCopiedStranger
+        && !world.routes.isLost(node);
   }
 
   private boolean lacksMembers(ElectionRecord record) {
@@ -163,7 +202,7 @@ final class Ending {
 
   /**
    * Whether the record names enough running replicas that are known to have caught up. A replica
-   * that has since resynchronized with an empty master has no data, although it has not crashed.
+   * that has since copied a restarted master has lost its data, although it has not crashed.
    */
   private boolean hasProvenReplicas() {
     PersistentState.Group group = world.records.committed.group();
@@ -181,10 +220,12 @@ final class Ending {
             .map(world::node)
             .filter(node -> !node.replication.hasCopiedStranger && !node.foreign)
             .filter(node -> node.alive && group.nodes().level().contains(node.runId))
+            .filter(node -> !node.replication.hasCopiedRestartedMaster())
             .filter(node -> !mayBeAhead(node, group.nodes().levelId()))
             .count();
     long attached = group.attached().size() + world.routes.attachedTwice();
-    return proven > 0 && attached - proven < world.setup.copies();
+    int copies = world.hasDefaultCopies ? group.nodes().levelCopies() : world.setup.copies();
+    return proven > 0 && attached - proven < copies;
   }
 
   /** Such a replica has writes from before the last failover that the promoted node lacked. */
@@ -240,13 +281,18 @@ final class Ending {
     for (SimClient client : serveJobs ? world.clientsAndJobs() : world.clients) {
       if (client.master != world.master() || !client.hasWritableMaster()) {
         return client + " cannot write to the master";
-      } else if (client.usesLease && world.hasSentinel == client.leaseUntil > world.clock.now) {
-        return client + (world.hasSentinel ? " has a lease beside a Sentinel" : " has no lease");
-      } else if (client.status.copies() != world.copies) {
+      } else if (!world.appliesCopies(client)) {
         return client + " rejects replicated writes";
       }
     }
     return world.records.committed.suspect() ? "the master is suspected" : "";
+  }
+
+  /** A leader drops a member that its {@code nodes} lack, and then sends it no commands. */
+  private boolean isDropped(SimNode node) {
+    return !world.leaders().get(0).listed.contains(node.name)
+        && world.records.committed.members().all().stream()
+            .noneMatch(member -> world.node(member) == node);
   }
 
   /** Empty if the group is healthy. */
@@ -254,7 +300,7 @@ final class Ending {
     String problem = clientProblem();
     for (SimNode node : world.installed()) {
       boolean linked = node.replication.up && node.replication.isConnectedTo(world.master());
-      if (problem.isEmpty() && node != world.master() && !linked) {
+      if (problem.isEmpty() && node != world.master() && !linked && !isDropped(node)) {
         problem = node + " does not replicate from the master";
       }
     }

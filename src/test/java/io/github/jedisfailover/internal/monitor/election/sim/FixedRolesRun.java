@@ -16,7 +16,6 @@ import java.util.function.BooleanSupplier;
  * master must have the last write that was saved.
  */
 final class FixedRolesRun implements RandomRun {
-  private static final int SYNC_DELAY_MILLIS = 5_000;
 
   private final ElectionWorld world;
   private final SimClock clock;
@@ -28,7 +27,7 @@ final class FixedRolesRun implements RandomRun {
     Setup setup =
         new Setup(
             clock.oneIn(4) ? 5 : 3,
-            0,
+            seed % 3 == 0 ? 0 : 1,
             clock.anyOf(List.of(2_000, 4_000)),
             clock.anyOf(List.of(1, 3, 10)),
             clock.oneIn(4) ? NodeData.AOF : NodeData.SNAPSHOT,
@@ -37,6 +36,9 @@ final class FixedRolesRun implements RandomRun {
             "",
             clock.oneIn(2) ? Setup.Naming.NONE : Setup.Naming.REPLICA_OF_NAME);
     world = new ElectionWorld(clock, setup, story);
+    world.hasDefaultCopies = setup.copies() > 0;
+    world.acceptsLosses = true;
+    world.keepsRoles = true;
     firstMaster = world.master().name;
     lacksMasterauth = !clock.oneIn(3);
   }
@@ -110,7 +112,7 @@ final class FixedRolesRun implements RandomRun {
     boolean first = node.name.equals(firstMaster);
     node.file = new SimConfigFile("", first ? null : firstMaster);
     node.replication.lacksMasterauth = first && lacksMasterauth;
-    node.replication.syncDelayMillis = SYNC_DELAY_MILLIS;
+    node.replication.syncDelayMillis = Replication.SYNC_DELAY_MILLIS;
     node.start(clock.oneIn(4) ? clock.between(1, 300) : 0);
     return node;
   }

@@ -38,6 +38,27 @@ class FoundingSimulationTest {
         });
   }
 
+  @ParameterizedTest(name = "their names resolve: {0}")
+  @ValueSource(booleans = {false, true})
+  void aLoneMasterIsUsedOnlyIfTheSilentNodesHaveNoDnsEntries(boolean resolve) {
+    Scene.play(
+        new Setup(3, 0, Scene.DOWN_AFTER, 1, NO_PERSISTENCE, true, false, "")
+            .with(Setup.Naming.REPLICA_OF_NAME),
+        s -> {
+          List<SimNode> others = List.of(s.node(1), s.node(2));
+          s.restart(s.node(0), "");
+          for (SimNode other : others) {
+            s.restart(other, "");
+            s.stop(other);
+            s.world.dns.set(other.name, resolve ? other.address : null, s.clock.now);
+          }
+          SimClient client = s.startClient();
+          s.clock.run(5_000);
+          assertThat(client.master).isEqualTo(resolve ? null : s.node(0));
+          others.forEach(other -> s.world.dns.set(other.name, other.address, s.clock.now));
+        });
+  }
+
   @Test
   void aCandidatePartitionedFromTheNodesWithElectionStateCreatesNoGroup() {
     Scene.play(

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks that a leader applies {@code hungAfter} only to a silent master that is not new. */
+/**
+ * Checks that a leader applies {@code hungAfter} only to a silent master without a recent failover.
+ */
 final class HangCheck {
   /** A verdict waits for a commit, and a leader resigns if that takes longer. */
   private static final int COMMIT_MILLIS = 2_000;
@@ -16,6 +18,7 @@ final class HangCheck {
   private final Map<List<Host>, Long> wokeAt = new HashMap<>();
 
   private final Map<SimNode, Long> promotedAt = new HashMap<>();
+  private final Map<SimNode, Long> pausedAt = new HashMap<>();
 
   HangCheck(ElectionWorld world) {
     this.world = world;
@@ -34,8 +37,18 @@ final class HangCheck {
         || world.clock.now - answeredAt.get(pair) >= client.hungAfter;
   }
 
-  void promoted(SimNode node) {
-    promotedAt.put(node, world.clock.now);
+  /** Notes that a switchover has begun at this master. */
+  void paused(SimNode master) {
+    pausedAt.put(master, world.clock.now);
+  }
+
+  void promoted(SimNode node, SimNode former) {
+    Long paused = pausedAt.remove(former);
+    if (paused != null && world.clock.now - paused <= Setup.FAILOVER_TIMEOUT) {
+      promotedAt.remove(node);
+    } else {
+      promotedAt.put(node, world.clock.now);
+    }
   }
 
   void calledHung(SimClient leader, SimNode master) {

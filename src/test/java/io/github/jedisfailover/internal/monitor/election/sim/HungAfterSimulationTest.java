@@ -123,21 +123,44 @@ class HungAfterSimulationTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"the same, 0", "the same, 1", "the follower, 1", "a new client, 1"})
+  void aSwitchoverGivesNoPatience(String nextLeader, int copies) {
+    play(
+        copies,
+        (s, leader) -> {
+          s.switchOver(leader, s.node(1));
+          s.await("the switchover is committed", () -> s.world.master() == s.node(1));
+          s.clock.run(300);
+          if (!"the same".equals(nextLeader)) {
+            leader.crash(true);
+          }
+          if ("a new client".equals(nextLeader)) {
+            s.world.clients.get(0).crash(true);
+            s.startClient();
+          }
+          s.clock.run(5_000);
+          s.stop(s.node(1));
+          assertReplaced(s, HUNG_AFTER, HUNG_AFTER + 2_000);
+        });
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aMasterIsNoLongerNewAfterDownAfterAlsoForTheNextLeader(boolean newClient) {
     play(
         0,
         (s, leader) -> {
-          s.switchOver(leader, s.node(1));
+          s.stop(s.node(0));
+          assertReplaced(s, HUNG_AFTER, HUNG_AFTER + 2_000);
+          s.node(0).mend();
           s.clock.run(DOWN_AFTER + 2_000);
-          assertThat(s.world.master()).isSameAs(s.node(1));
           leader.crash(true);
           if (newClient) {
             s.world.clients.get(0).crash(true);
             s.startClient();
           }
           s.clock.run(5_000);
-          s.stop(s.node(1));
+          s.stop(s.world.master());
           assertReplaced(s, HUNG_AFTER, HUNG_AFTER + 2_000);
         });
   }

@@ -40,8 +40,7 @@ final class Moves {
 
     to.takeOver(from);
     to.file = from.file.copy();
-    to.data = from.data.sibling();
-    to.data.copyAll(from.data);
+    to.data = from.data.copyOfVolume();
     from.removed = true;
     from.name = from.address;
     announce(from, to);

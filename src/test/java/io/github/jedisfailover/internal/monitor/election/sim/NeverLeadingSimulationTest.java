@@ -10,7 +10,7 @@ class NeverLeadingSimulationTest {
         s -> {
           s.startLeader();
           s.world.mayLead = false;
-          SimClient job = s.world.addClient(s.world.names(), true);
+          SimClient job = s.world.addClient(s.world.names(), false);
           s.awaitHealth();
 
           for (int i = 1; i <= 2; i++) {
@@ -19,7 +19,7 @@ class NeverLeadingSimulationTest {
             s.clock.run(1_000);
           }
 
-          s.await("the job has lost its lease", () -> job.leaseUntil < s.clock.now);
+          s.await("the job misses the leader", () -> job.status.copies() < 0);
         });
   }
 }

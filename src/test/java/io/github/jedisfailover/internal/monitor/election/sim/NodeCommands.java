@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Executes one command of an {@link ElectionAction.Send} at a node, and returns the reply. */
 final class NodeCommands {
@@ -79,6 +80,12 @@ final class NodeCommands {
       case "LIST":
         if (words.get(3).equals("master")) {
           return masterLink(connection.node);
+        }
+        if (words.get(3).equals("pubsub")) {
+          return connection.node.connections.stream()
+              .filter(c -> !c.channels.isEmpty())
+              .map(c -> "id=%d name=%s flags=P\n".formatted(c.id, c.name))
+              .collect(Collectors.joining());
         }
         boolean all = words.get(2).equals("TYPE");
         if (!all && !words.get(3).matches("\\d+")) {

@@ -42,16 +42,18 @@ class NodeDownRestartSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void survivesARestartOfTheMasterOnlyWithoutCopies(int copies) {
+  void survivesARestartOfTheMaster(int copies) {
     RestartScene.play(
         copies,
         s -> {
           s.takeDown(s.second);
+          s.clock.run(1_000);
           s.restart(s.first);
-          assertResumesOnlyWithoutCopies(s, s.first, s.third);
+          assertResumes(s, s.first, s.third);
         });
   }
 
+  /** The absent replica may alone have acknowledged writes. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void survivesARestartOfAllWithoutAReplicaOnlyWithoutCopies(int copies) {
@@ -60,7 +62,12 @@ class NodeDownRestartSimulationTest {
         s -> {
           s.second.crash(true);
           s.restart(s.first, s.third);
-          assertResumesOnlyWithoutCopies(s, s.first, s.third);
+          if (copies == 0) {
+            assertResumes(s, s.first, s.third);
+          } else {
+            s.clock.run(20_000);
+            assertThat(s.client.hasWritableMaster()).isFalse();
+          }
         });
   }
 
@@ -78,7 +85,7 @@ class NodeDownRestartSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void replacesThatMasterWithPromoteOnlyWithoutCopies(int copies) {
+  void replacesThatMasterWithPromote(int copies) {
     RestartScene.play(
         3,
         copies,
@@ -86,13 +93,13 @@ class NodeDownRestartSimulationTest {
         s -> {
           s.first.crash(true);
           s.restart(s.second, s.third);
-          assertResumesOnlyWithoutCopies(s, s.second, s.third);
+          assertResumes(s, s.second, s.third);
         });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void countsAMasterThatReturnsAsItsSuccessorCrashesOnlyWithoutCopies(int copies) {
+  void countsAMasterThatReturnsAsItsSuccessorCrashes(int copies) {
     RestartScene.play(
         copies,
         s -> {
@@ -101,7 +108,7 @@ class NodeDownRestartSimulationTest {
           s.awaitWrites(s.second, s.third);
           s.second.crash(true);
           s.first.start(0);
-          assertResumesOnlyWithoutCopies(s, s.first, s.third);
+          assertResumes(s, s.first, s.third);
         });
   }
 
@@ -153,11 +160,7 @@ class NodeDownRestartSimulationTest {
         });
   }
 
-  private static void assertResumesOnlyWithoutCopies(RestartScene s, SimNode... present) {
-    if (s.world.copies > 0) {
-      s.assertNoElection();
-    } else {
-      assertThat(s.awaitWrites(present)).isLessThan(RestartScene.DOWN_AFTER + 5_000);
-    }
+  private static void assertResumes(RestartScene s, SimNode... present) {
+    assertThat(s.awaitWrites(present)).isLessThan(RestartScene.DOWN_AFTER + 5_000);
   }
 }

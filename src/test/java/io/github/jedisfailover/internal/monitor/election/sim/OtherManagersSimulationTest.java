@@ -40,12 +40,15 @@ class OtherManagersSimulationTest {
         });
   }
 
-  @Test
-  void aMasterThatWasAttachedToARestartedReplicaIsReinstated() {
+  /** Without {@code strict}, the restarted replica does not prevent the other one's promotion. */
+  @ParameterizedTest(name = "strict: {0}")
+  @ValueSource(booleans = {false, true})
+  void aMasterThatWasAttachedToARestartedReplicaIsReinstatedOrReplaced(boolean strict) {
     Scene.play(
         3,
         1,
         s -> {
+          s.world.strict = strict;
           SimClient founder = s.startLeader();
           s.clock.run(2_000);
           founder.crash(true);
@@ -58,7 +61,7 @@ class OtherManagersSimulationTest {
 
           sentinel.convertLate(s.node(0), s.node(2));
 
-          assertThat(client.master).isSameAs(s.node(0));
+          assertThat(client.master).isSameAs(s.node(strict ? 0 : 1));
           sentinel.stop();
         });
   }

@@ -2,7 +2,9 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -25,6 +27,7 @@ final class PartialRecovery {
     if (record == null
         || !world.keepsCommits()
         || record.members().isChanging()
+        || hasServerTwice(record)
         || !world.records.current().stream().allMatch(this::agrees)
         || !world.routes.recordedRoutes().isEmpty()) {
       return false;
@@ -33,19 +36,18 @@ final class PartialRecovery {
     SimNode master = world.master();
     return RecordCheck.isQuorum(
             record, voters.stream().map(n -> n.address).collect(Collectors.toSet()))
-        && (world.copies > 0
-            ? voters.contains(master) && masterRuns()
-            : voters.contains(master)
-                || world.promotesUncertain
-                || voters.stream().anyMatch(SimNode::hasValidRegister));
+        && (voters.contains(master)
+            || world.promotesUncertain
+            || voters.stream().anyMatch(SimNode::hasValidRegister));
   }
 
-  /** Whether the process that the record has accepted is still a master. */
-  boolean masterRuns() {
-    SimNode master = world.master();
-    return master.alive
-        && master.isMaster()
-        && master.runId.equals(world.records.committed.masterRunId());
+  /** A member's name can move to the address of another member. The group then reports that. */
+  private boolean hasServerTwice(ElectionRecord record) {
+    Set<NodeAddress> members = record.members().all();
+    return members.stream()
+        .filter(world.dns::isName)
+        .map(world::node)
+        .anyMatch(node -> node != null && members.contains(node.address));
   }
 
   private boolean agrees(ElectionRecord record) {
@@ -58,7 +60,8 @@ final class PartialRecovery {
     Register register = Register.parse(node.setting);
     return agrees(register.record())
         && (node.hasValidRegister()
-            || node.file.isMaintained(record)
+            // After a failed rewrite, an uncommitted record can already withdraw the node's vote.
+            || world.records.current().stream().allMatch(node.file::isMaintained)
                 && record
                     .labelled(register.label())
                     .filter(entry -> entry.address().equals(node.address))
@@ -84,12 +87,7 @@ final class PartialRecovery {
         && present.stream()
             .allMatch(n -> n == master || n.replication.up && n.replication.isConnectedTo(master))
         && world.clients.stream()
-            .allMatch(
-                c ->
-                    c.master == master
-                        && c.hasWritableMaster()
-                        && c.status.copies() == world.copies
-                        && (!c.usesLease || c.leaseUntil > world.clock.now));
+            .allMatch(c -> c.master == master && c.hasWritableMaster() && world.appliesCopies(c));
   }
 
   /** Returns how long it took. */

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class PauseSimulationTest {
@@ -87,6 +88,63 @@ class PauseSimulationTest {
           assertThat(s.world.records.committed.paused()).isTrue();
           s.node(0).start(0);
           order(s, client, false);
+        });
+  }
+
+  /** A group without {@code copies} would continue with this master. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void writesContinueWithoutALossOnceTheMasterReturnsWithItsData(boolean withoutRole) {
+    Scene.play(
+        new Setup(3, 1, 30_000, 1, NodeData.AOF, true, true, "")
+            .with(withoutRole ? Setup.Naming.WITHOUT_ROLE : Setup.Naming.NONE),
+        s -> {
+          SimClient client = s.startLeader();
+          order(s, client, true);
+          NodeData.Write last = s.node(0).data.write();
+          s.clock.run(3_000);
+          s.crash(s.node(0));
+          s.clock.run(5_000);
+          assertThat(s.node(1).isMaster() || s.node(2).isMaster()).isFalse();
+
+          s.node(0).start(0);
+
+          s.await("the client can write", client::hasWritableMaster);
+          assertThat(client.master.data.has(last)).isTrue();
+          assertThat(s.world.records.committed.paused()).isTrue();
+          order(s, client, false);
+        });
+  }
+
+  /** A failover would choose by acknowledgements, and so promote a replica. */
+  @Test
+  void withStrictAMovedMasterIsNotReplacedDuringAPause() {
+    Scene.play(
+        new Setup(
+            3,
+            1,
+            Scene.DOWN_AFTER,
+            1,
+            NodeData.SNAPSHOT,
+            true,
+            true,
+            "",
+            Setup.Naming.WITHOUT_ROLE),
+        s -> {
+          s.world.strict = true;
+          SimClient client = s.startLeader();
+          s.clock.run(3_000);
+          order(s, client, true);
+          s.node(0).data.save();
+          s.crash(s.node(0));
+          new Moves(s.world).move(s.node(0), s.world.addVacancy()).start(0);
+          client.crash(true);
+          SimClient next = s.startClient();
+
+          s.clock.run(15_000);
+
+          assertThat(s.node(1).isMaster() || s.node(2).isMaster()).isFalse();
+          order(s, next, false);
         });
   }
 

@@ -29,7 +29,7 @@ class ReadinessSimulationTest {
 
   @Test
   @Tag("random")
-  void anObstacleRemainsUntilTheCommitAlthoughHealthAlsoReportsAnAbsentMember() {
+  void anObstacleRemainsUntilAFailoverIsPossibleAlthoughHealthAlsoReportsAnAbsentMember() {
     Seeds.simulation(35, 40)
         .run(seed -> play(5, 2, seed, ReadinessSimulationTest::restartReplicaBesideAbsentMember));
   }
@@ -104,7 +104,10 @@ class ReadinessSimulationTest {
     s.await("the obstacle is gone", () -> leader.status.readiness().obstacles().isEmpty());
 
     assertThat(leader.status.readiness().limits()).isNotEmpty();
-    assertThat(s.world.records.committed.group().nodes().level()).contains(replica.runId);
+    SimNode former = s.node(0);
+    former.crash(true);
+    s.await("a failover", () -> leader.master != former && leader.hasWritableMaster());
+    former.start(0);
   }
 
   private static void restartMaster(Scene s, boolean newLeader) {

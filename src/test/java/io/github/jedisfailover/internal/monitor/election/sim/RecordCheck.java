@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.wire.NodeLines;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -175,7 +176,8 @@ final class RecordCheck {
   private Term begin(SimClient leader, ElectionRecord first) {
     ElectionRecord parent =
         written.headMap(first, false).descendingKeySet().stream()
-            .filter(r -> inherits(first, r.group()) && r.suspect() == first.suspect())
+            .filter(r -> inherits(first, r.group()) || inherits(first, r.groupFor(first.copies())))
+            .filter(r -> r.suspect() == first.suspect())
             .filter(
                 r ->
                     r.members().all().equals(first.members().all())
@@ -188,12 +190,17 @@ final class RecordCheck {
     return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
   }
 
-  /** After a restart of all nodes, the configured ones become the members. */
+  /**
+   * After a restart of all nodes, the configured ones become the members. The leader can find a
+   * node at its recorded address while its own DNS answer is outdated.
+   */
   private boolean recoversWithListedNodes(SimClient leader, ElectionRecord first) {
-    return first.members().all().stream()
-        .map(world::node)
-        .collect(Collectors.toSet())
-        .equals(leader.seeds.seeds().stream().map(world::node).collect(Collectors.toSet()));
+    Set<SimNode> members = nodesAt(first.members().all());
+    return members.equals(nodesAt(leader.seeds.seeds())) || members.equals(nodesAt(leader.listed));
+  }
+
+  private Set<SimNode> nodesAt(Collection<NodeAddress> addresses) {
+    return addresses.stream().map(world::node).collect(Collectors.toSet());
   }
 
   /** A recovery may count more replicas as attached. */
@@ -201,7 +208,8 @@ final class RecordCheck {
     List<NodeAddress> attached = first.group().attached();
     return group.equals(first.group())
         || !first.confirmed()
-            && attached.containsAll(group.attached())
+            && attached.containsAll(
+                group.attached().stream().filter(first.members().all()::contains).toList())
             && group.withAttached(attached).equals(first.group());
   }
 
@@ -232,6 +240,11 @@ final class RecordCheck {
         .findFirst()
         .filter(common -> SavedVotes.decisions(common).equals(SavedVotes.decisions(late)))
         .isPresent();
+  }
+
+  static boolean knowsProcess(ElectionRecord record, String runId) {
+    return record.masterRunId().equals(runId)
+        || record.group().nodes().record().member(runId).isPresent();
   }
 
   static boolean isQuorum(ElectionRecord record, Set<NodeAddress> nodes) {
@@ -306,7 +319,7 @@ final class RecordCheck {
     }
     if (before != null && !before.master().equals(record.master())) {
       world.count(Tally.FAILOVERS, 1);
-      world.hangs.promoted(world.node(record.master()));
+      world.hangs.promoted(world.node(record.master()), world.node(before.master()));
     }
     if (before != null && !before.members().current().equals(record.members().current())) {
       world.count(Tally.MEMBER_CHANGES, 1);

@@ -38,11 +38,12 @@ class ReinstatedMasterSimulationTest {
 
   /** The restarted replicas may have lost the record of a later master. */
   @Test
-  void aLeaderDoesNotReinstateTheUnconfirmedMasterOfARecoveredRecord() {
+  void aStrictLeaderDoesNotReinstateTheUnconfirmedMasterOfARecoveredRecord() {
     Scene.play(
         3,
         1,
         s -> {
+          s.world.strict = true;
           SimClient first = s.startLeader();
           s.clock.run(1_000);
           first.crash(true);

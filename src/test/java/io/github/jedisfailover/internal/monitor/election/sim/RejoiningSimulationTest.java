@@ -18,6 +18,7 @@ class RejoiningSimulationTest {
   void theCaughtUpReplicaIsPromoted(boolean restarts) {
     play(
         restarts,
+        false,
         (scene, rejoining) -> {
           SimNode master = scene.world.master();
           scene.clock.run(2_500);
@@ -28,9 +29,10 @@ class RejoiningSimulationTest {
   }
 
   @Test
-  void aReplicaThatHasAcknowledgedWritesAndRestartedBlocks() {
+  void aReplicaThatHasAcknowledgedWritesAndRestartedBlocksAStrictLeader() {
     play(
         false,
+        true,
         (scene, rejoining) -> {
           rejoining.acknowledgeAloneAndRestart(scene.node(0));
           scene.clock.run(2_500);
@@ -39,13 +41,47 @@ class RejoiningSimulationTest {
   }
 
   @Test
-  void aLeaderThatHasNotSeenTheAttachmentBlocks() {
+  void aStrictLeaderThatHasNotSeenTheAttachmentBlocks() {
     play(
-        false,
+        true,
+        true,
         (scene, rejoining) -> {
           rejoining.replaceClients();
           scene.clock.run(5_000);
           assertBlocksAfterCrash(scene);
+        });
+  }
+
+  @Test
+  void theWritesOfAReplicaThatHasRestartedAreTakenFromTheMastersFile() {
+    play(
+        false,
+        false,
+        (scene, rejoining) -> {
+          rejoining.acknowledgeAloneAndRestart(scene.node(0));
+          scene.clock.run(2_500);
+          SimNode master = scene.world.master();
+          NodeData.Write last = master.data.write();
+          scene.crash(master);
+          scene.clock.run(10_000);
+          assertThat(obstacles(scene)).singleElement().asString().contains("Restore [" + master);
+          master.start(0);
+          scene.await("the client can write", scene.world.clients.get(0)::hasWritableMaster);
+          assertThat(scene.world.master().data.has(last)).isTrue();
+        });
+  }
+
+  @Test
+  void aLeaderThatHasNotSeenTheAttachmentPromotesTheCaughtUpReplica() {
+    play(
+        true,
+        false,
+        (scene, rejoining) -> {
+          SimNode master = scene.world.master();
+          rejoining.replaceClients();
+          scene.clock.run(5_000);
+          rejoining.failOverWithoutOperator(scene.node(0));
+          assertThat(scene.world.master()).isNotIn(master, scene.node(0));
         });
   }
 
@@ -72,11 +108,12 @@ class RejoiningSimulationTest {
     return scene.world.clients.get(0).status.readiness().obstacles();
   }
 
-  private static void play(boolean restarts, BiConsumer<Scene, Rejoining> script) {
+  private static void play(boolean restarts, boolean strict, BiConsumer<Scene, Rejoining> script) {
     Scene.play(
         new Setup(3, 1, Scene.DOWN_AFTER, 1, NodeData.AOF, true, true, ""),
         scene -> {
           ElectionFaults faults = new ElectionFaults(scene.world);
+          scene.world.strict = strict;
           scene.startLeader();
           Rejoining rejoining = new Rejoining(scene.world, faults);
           assertThat(rejoining.replaceMaster(restarts)).isTrue();

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Objects;
 
@@ -8,6 +9,9 @@ import java.util.Objects;
  * paused or partitioned, and a replica that was refused retries after a second.
  */
 final class Replication {
+  /** The default {@code repl-diskless-sync-delay} since Redis 7.0. */
+  static final int SYNC_DELAY_MILLIS = 5_000;
+
   private static final long RETRY_MILLIS = 1_000;
   private static final long NEVER = -1;
 
@@ -23,6 +27,9 @@ final class Replication {
   /** Whether the node's data came from a server outside the group. */
   boolean hasCopiedStranger;
 
+  /** The accepted master's run ID at the last full resynchronization, if the source had another. */
+  private String overwrittenUnder;
+
   /** Whether every master rejects this node's attempts to replicate. */
   boolean lacksMasterauth;
 
@@ -36,6 +43,7 @@ final class Replication {
   /** Increases whenever the node closes the connections of its own replicas. */
   int generation;
 
+  private boolean startedAsMaster;
   private SimNode source;
   private int sourceGeneration;
   private long downSince = NEVER;
@@ -61,6 +69,7 @@ final class Replication {
 
   void start(NodeAddress configured, boolean withOffset) {
     master = configured;
+    startedAsMaster = configured == null;
     knowsOffset = withOffset;
     up = false;
     source = null;
@@ -76,11 +85,16 @@ final class Replication {
     }
     if (next == null) {
       node.data.promote(clock.newId());
+      ElectionRecord record = world.records.committed;
+      if (record != null && !RecordCheck.knowsProcess(record, node.runId)) {
+        node.data.loseProof(); // A promotion clears the signs of an earlier link.
+      }
     }
     if (next == null || master == null) {
       start(next, true);
     }
     master = next;
+    startedAsMaster = false;
     dropReplicas();
     reconnect();
   }
@@ -185,9 +199,25 @@ final class Replication {
     }
   }
 
+  /** Whether the process has started as a master, and the committed record has another one. */
+  boolean isUnacceptedMaster() {
+    return startedAsMaster
+        && (world.records.committed == null
+            || !world.records.committed.masterRunId().equals(node.runId));
+  }
+
+  /** Whether the node has copied a restarted master, and no master has been accepted since. */
+  boolean hasCopiedRestartedMaster() {
+    return world.records.committed.masterRunId().equals(overwrittenUnder);
+  }
+
   private void finishFullSync() {
+    overwrittenUnder =
+        source.replication.isUnacceptedMaster() && world.records.committed != null
+            ? world.records.committed.masterRunId()
+            : null;
     world.log("%s (%s) copies %s (%s)", node, node.data, source, source.data);
-    node.data.copyAll(source.data);
+    node.data.resynchronize(source.data, !source.replication.isUnacceptedMaster());
     hasCopiedStranger = source.foreign || source.replication.hasCopiedStranger;
     world.count(Tally.COPIED_STRANGERS, source.foreign ? 1 : 0);
     up = true;

@@ -31,7 +31,7 @@ final class RestartRun implements RandomRun {
     Setup setup =
         new Setup(
             clock.oneIn(4) ? 5 : 3,
-            clock.oneIn(3) ? 1 : 0,
+            clock.oneIn(3) || seed % 5 == 0 || seed % 5 == 2 ? 1 : 0,
             clock.anyOf(List.of(2_000, 4_000)),
             clock.anyOf(List.of(1, 3, 10)),
             NodeData.AOF,
@@ -42,6 +42,7 @@ final class RestartRun implements RandomRun {
     world = new ElectionWorld(clock, setup, story);
     // With copies, that setting gives up the guarantee for a series of faults.
     world.promotesUncertain = (single || setup.copies() == 0) && clock.oneIn(3);
+    world.chooseDurability(seed);
     faults = new ElectionFaults(world);
     recovery = new PartialRecovery(world);
   }
@@ -90,9 +91,16 @@ final class RestartRun implements RandomRun {
     boolean masterAnswers = !away.contains(world.master());
     boolean promised =
         restarting.stream().noneMatch(node -> node.setting.contains(SimConfigFile.FORBIDS))
-            && (world.copies > 0
-                ? masterAnswers && !restarting.contains(world.master())
-                : masterAnswers || !all || world.promotesUncertain);
+            && (masterAnswers || !all || world.promotesUncertain);
+    // A missing node may alone have acknowledged writes that the restarted ones have lost.
+    boolean attachedIsAway =
+        away.stream()
+            .anyMatch(node -> world.records.committed.group().attached().contains(node.address));
+    boolean waits =
+        world.copies > 0
+            && !world.promotesUncertain
+            && (!masterAnswers
+                || restarting.contains(world.master()) && (world.strict || attachedIsAway));
     boolean moves = world.setup.hasNames() && clock.oneIn(2);
     restarting.forEach(node -> faults.kill(node, true));
     for (SimNode node : restarting) {
@@ -102,7 +110,10 @@ final class RestartRun implements RandomRun {
     if (!moves && clock.oneIn(3)) {
       List.copyOf(world.clients).forEach(this::replace);
     }
-    if (promised) {
+    if (promised && waits) {
+      world.count(Tally.DEMANDED_RECOVERIES, 1);
+      recovery.awaitLeader(present());
+    } else if (promised) {
       world.count(Tally.DEMANDED_RECOVERIES, 1);
       recovery.awaitWrites(present());
       world.check(
@@ -220,12 +231,8 @@ final class RestartRun implements RandomRun {
     world.separate(side);
   }
 
-  /** With copies, a restart of the master ends all elections, so it is drawn less often. */
   private void restartOne() {
-    SimNode node = clock.anyOf(present());
-    if (world.copies == 0 || node != world.master() || clock.oneIn(4)) {
-      restart(node);
-    }
+    restart(clock.anyOf(present()));
   }
 
   /** Returns whether the node was running. */

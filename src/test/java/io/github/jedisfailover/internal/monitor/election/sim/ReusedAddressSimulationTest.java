@@ -129,6 +129,24 @@ class ReusedAddressSimulationTest {
     assertThat(s.node(2).setting).isEmpty();
   }
 
+  /** The client is paused for most of its first survey, and the stranger then answers first. */
+  @Test
+  void aPausedClientsSurveyWaitsForTheOtherNodes() {
+    Scene s = new Scene(setup(0, true));
+    startSavedGroup(s);
+    replaceWithStranger(s, s.node(2)).start(0);
+    s.clock.run(5_000);
+    SimClient client =
+        s.world.addClient(List.of(s.node(0).name, s.node(1).name, s.node(2).address), false);
+    client.stoppedUntil = s.clock.now + 1_400;
+    List.of(s.node(0), s.node(1)).forEach(node -> node.cut(client, s.clock.now + 1_650));
+
+    s.await("the client has a master", () -> client.master != null);
+
+    assertThat(client.master).isSameAs(s.node(0));
+    assertThat(s.story()).doesNotContain(client + ": No failover is possible");
+  }
+
   @Test
   void aStrangerGetsNoRegisterAtTheAddressOfAMemberThatHasJustMoved() {
     Scene.play(

@@ -109,6 +109,11 @@ final class RouteCheck {
     }
   }
 
+  /** Whether the record has this node only by a route that no client can match with it. */
+  boolean isLost(SimNode node) {
+    return lost.stream().anyMatch(route -> world.node(route) == node);
+  }
+
   /** Counts the replicas that are attached under a lost route, and again as a new node. */
   long attachedTwice() {
     List<NodeAddress> attached = newest.group().attached();

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import java.util.Map;
@@ -166,8 +167,10 @@ class SavedVotesSimulationTest {
         });
   }
 
-  @Test
-  void aRecoveryCountsEveryReplicaAsAttached() {
+  /** A leader of 0.10.0 does not save the commit that attaches a replica. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecoveryCountsEveryReplicaOnlyIfAnEarlierReleaseSavedTheFiles(boolean earlier) {
     RestartScene.play(
         1,
         s -> {
@@ -175,11 +178,44 @@ class SavedVotesSimulationTest {
           s.awaitFailover();
           s.awaitWrites(s.second, s.third);
           assertThat(s.world.records.committed.group().attached()).doesNotContain(s.first.address);
+          s.client.crash(true);
+          s.clock.run(100);
+          if (earlier) {
+            s.second.setting = withoutMark(s.second.setting);
+            s.third.file.setting = withoutMark(s.third.file.setting);
+          }
 
           s.restart(s.third);
+          s.addClient();
           s.scene.await("the files elect", () -> s.world.count(Tally.SAVED_ELECTIONS) > 0);
-          assertThat(s.world.records.committed.group().attached()).contains(s.first.address);
+
+          assertThat(s.world.records.committed.group().attached().contains(s.first.address))
+              .isEqualTo(earlier);
         });
+  }
+
+  private static String withoutMark(String setting) {
+    Register old = Register.parse(setting);
+    ElectionRecord r = old.record();
+    ElectionRecord record =
+        new ElectionRecord(
+            r.groupId(),
+            r.term(),
+            r.sequence(),
+            r.members(),
+            r.copies(),
+            r.downAfterMillis(),
+            r.suspect(),
+            r.confirmed(),
+            r.currentEpoch(),
+            r.group(),
+            r.promotions(),
+            r.labels(),
+            r.paused(),
+            false);
+    return new Register(
+            old.kind(), old.operatorWords(), old.runId(), old.clientId(), old.promised(), record)
+        .text();
   }
 
   @Test

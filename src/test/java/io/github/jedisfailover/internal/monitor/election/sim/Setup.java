@@ -66,12 +66,13 @@ record Setup(
         nodes, copies, millis, latency, diskKind, sinceSeven, hasFiles, operatorWords, naming);
   }
 
-  boolean hasNames() {
-    return naming != Naming.NONE;
+  Setup withCopies(int changed) {
+    return new Setup(
+        nodes, changed, downAfter, latency, diskKind, sinceSeven, hasFiles, operatorWords, naming);
   }
 
-  boolean startsWithoutRole() {
-    return copies > 0 || naming == Naming.WITHOUT_ROLE;
+  boolean hasNames() {
+    return naming != Naming.NONE;
   }
 
   static Setup random(SimClock clock) {

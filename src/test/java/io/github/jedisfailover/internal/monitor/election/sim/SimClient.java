@@ -1,11 +1,15 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.base.replication.Acknowledgers;
+import io.github.jedisfailover.internal.base.replication.CopiesWish;
 import io.github.jedisfailover.internal.base.text.LoginSource;
+import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.sim.PendingWrites;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.message.Author;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,11 +41,12 @@ final class SimClient extends Host {
 
   final List<SimConnection> connections = new ArrayList<>();
   final Deque<OrderResult> answers = new ArrayDeque<>();
-  final boolean usesLease;
   final boolean mayLead;
   final int copies;
   final int unreachableAfter;
   final int hungAfter;
+  final boolean hasDefaultCopies;
+  final PendingWrites pending = new PendingWrites();
   final SimResolver resolver;
   final Tunnels tunnels;
 
@@ -54,8 +60,18 @@ final class SimClient extends Host {
   /** The master of the last topology; {@code null} without one. */
   SimNode master;
 
+  /** The addresses of the last topology. */
+  NodeAddress masterRoute;
+
+  List<NodeAddress> topologyNodes = List.of();
+
+  long acknowledgedWrites;
   long readableReplicas;
   String trouble = "";
+
+  /** Whether no leader's heartbeat had reached the client when it adopted its master process. */
+  boolean choseWithoutLeader;
+
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
@@ -67,6 +83,11 @@ final class SimClient extends Host {
 
   /** The longest time that a step takes, because the application uses up the CPU. */
   int slowMillis;
+
+  /** Whether each step in which the client would begin to lead throws instead. */
+  boolean failsAsLeader;
+
+  int failedSteps;
 
   /** The last value that the participant has sent for a register. */
   String sentRegister = "";
@@ -82,6 +103,8 @@ final class SimClient extends Host {
   private final Deque<ElectionInput> inputs = new ArrayDeque<>();
   private final Map<Long, SimLink> links = new HashMap<>();
   private final Map<NodeAddress, SimSubscription> subscriptions = new TreeMap<>();
+  private ElectionAction.Acknowledge acknowledge =
+      ElectionAction.Acknowledge.of(Optional.empty(), 0);
   private boolean alive = true;
   private boolean stepping;
   private boolean wasOrdered;
@@ -93,16 +116,18 @@ final class SimClient extends Host {
   /** The term of {@link #sentRegister}. */
   private long term;
 
+  ElectionAction.Ask asked = new ElectionAction.Ask(CopiesWish.NONE, false);
+
   /** The last value that did not erase a register. */
   private String sentRecord = "";
 
-  SimClient(ElectionWorld world, String name, boolean usesLease, SimResolver resolver) {
+  SimClient(ElectionWorld world, String name, SimResolver resolver) {
     this.resolver = resolver;
     this.world = world;
     this.name = name;
-    this.usesLease = usesLease;
     clock = world.clock;
-    copies = world.copies;
+    hasDefaultCopies = world.hasDefaultCopies;
+    copies = hasDefaultCopies ? 0 : world.copies;
     mayLead = world.mayLead;
     tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
@@ -115,13 +140,20 @@ final class SimClient extends Host {
                 .setup
                 .settings(copies, world.downAfter)
                 .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
+                .with(MasterOption.STRICT, world.strict ? 1 : 0)
+                .with(MasterOption.FAILOVER_TIMEOUT, world.failoverTimeout)
                 .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter)
+                .with(MasterOption.RESTART_GRACE, world.restartGrace)
+                .with(MasterOption.COPIES_CHOSEN, hasDefaultCopies ? 0 : 1)
                 .with(MasterOption.HUNG_AFTER, hungAfter),
             mayLead,
             Departures.ALL,
             clock.random.split()::nextLong,
             new Author(toString(), () -> clock.now / 1_000),
             LoginSource.APPLICATION);
+    if (hasDefaultCopies) {
+      inputs.add(new ElectionInput.Wish(CopiesWish.DEFAULT));
+    }
   }
 
   void configure(List<NodeAddress> nodes) {
@@ -200,6 +232,10 @@ final class SimClient extends Host {
         participant.read(inputs.remove(), clock.now + clockOffset);
       }
       List<ElectionAction> actions = participant.step(inputs.remove(), clock.now + clockOffset);
+      if (failsAsLeader && announcesLead(actions)) {
+        recover();
+        continue;
+      }
       if (slowMillis > 0) {
         after(clock.between(0, slowMillis), () -> finishSlowStep(actions));
         return;
@@ -208,6 +244,25 @@ final class SimClient extends Host {
     }
     stepping = false;
     setTimer();
+  }
+
+  /** The step after a recovery first repeats the former status. */
+  private static boolean announcesLead(List<ElectionAction> actions) {
+    boolean leads = false;
+    for (ElectionAction action : actions) {
+      leads = action instanceof ElectionAction.Status next ? next.leads() : leads;
+    }
+    return leads;
+  }
+
+  /** The actions of the failed step are lost. */
+  private void recover() {
+    world.log("%s fails in a step", this);
+    failedSteps++;
+    links.values().forEach(SimLink::close);
+    links.clear();
+    participant.abandon();
+    after(SentinelCore.TICK_MILLIS, () -> feed(new ElectionInput.Tick()));
   }
 
   /** The actions leave late, and the inputs that have arrived meanwhile are read late. */
@@ -242,7 +297,7 @@ final class SimClient extends Host {
       links.put(connect.link(), new SimLink(world, this, connect.node(), connect.link()));
     } else if (action instanceof ElectionAction.Send send) {
       world.check(
-          mayLead || send.commands().stream().allMatch(this::isPermittedToJob),
+          mayLead || send.commands().stream().allMatch(NodeReport.INFO::equals),
           "JOB: %s sends %s",
           this,
           send.commands());
@@ -256,14 +311,19 @@ final class SimClient extends Host {
     } else if (action instanceof ElectionAction.KillScript kill) {
       kill(kill.kill(), kill.route());
     } else if (action instanceof ElectionAction.Close close) {
-      links.remove(close.link()).close();
+      Optional.ofNullable(links.remove(close.link())).ifPresent(SimLink::close);
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
       subscribe(subscribe.nodes());
+    } else if (action instanceof ElectionAction.Ask ask && !ask.equals(asked)) {
+      asked = ask;
+      subscriptions.values().forEach(SimSubscription::reconnect);
     } else if (action instanceof ElectionAction.Resubscribe again) {
       Optional.ofNullable(subscriptions.get(again.node())).ifPresent(SimSubscription::reconnect);
-    } else if (action instanceof ElectionAction.Lease lease) {
-      leaseUntil = lease.untilMillis() - clockOffset;
-      world.count(Tally.LEASES, leaseUntil > clock.now ? 1 : 0);
+    } else if (action instanceof ElectionAction.Acknowledge next) {
+      if (world.isLogging() && !next.current().equals(acknowledge.current())) {
+        world.log("%s needs %s", this, next.current().map(SimClient::describe).orElse("a lease"));
+      }
+      acknowledge = next;
     } else if (action instanceof ElectionAction.Status next) {
       world.log("%s: %s %s %s", this, next.summary(), next.readiness().obstacles(), next.refusal());
       status = next;
@@ -274,11 +334,10 @@ final class SimClient extends Host {
     }
   }
 
-  private boolean isPermittedToJob(List<String> command) {
-    return command.equals(NodeReport.INFO) || usesLease && command.equals(NodeReport.READ);
-  }
-
-  /** A paused leader may only reinstate the master, or complete a promotion that has happened. */
+  /**
+   * A paused leader may only reinstate the master, complete a promotion that has happened, or
+   * replace a master that has returned to a group with {@code copies}.
+   */
   private void checkPause(CoreAction.ToLink action) {
     if (action instanceof CoreAction.MakeMaster && !wasOrdered && world.keepsCommits()) {
       ElectionRecord record = Register.parse(sentRecord).record();
@@ -286,11 +345,21 @@ final class SimClient extends Host {
           !record.paused()
               || world.node(action.target().address()).name.equals(masterName())
               || hasSeenPromotion
+              || record.copies() > 0 && !world.strict && hasMasterReturned(record)
               || world.seenPromotions.contains(action.target().address().toString()),
           "PAUSE: %s promotes %s",
           this,
           action.target().address());
     }
+  }
+
+  /** Whether another process has started under the master's name, or the master is a replica. */
+  private boolean hasMasterReturned(ElectionRecord record) {
+    NodeAddress name = masterName();
+    return world.nodes.stream()
+        .filter(node -> name.equals(node.name))
+        .anyMatch(
+            node -> !node.runId.equals(record.masterRunId()) || node.alive && !node.isMaster());
   }
 
   private NodeAddress masterName() {
@@ -356,6 +425,12 @@ final class SimClient extends Host {
               .master()
               .map(view -> tunnels.reach(world, view.address()))
               .orElse(null);
+      masterRoute = topology.snapshot().master().map(NodeView::address).orElse(null);
+      topologyNodes = topology.snapshot().nodes().stream().map(NodeView::address).toList();
+      if (master != before || !topology.process().equals(process)) {
+        leaseUntil = Long.MIN_VALUE;
+        choseWithoutLeader = world.leaders().isEmpty() || status.copies() < 0;
+      }
       process = topology.process();
       // While a master is reachable, the trouble is the reason for the last failover.
       boolean down = topology.snapshot().master().filter(view -> !view.reachable()).isPresent();
@@ -390,6 +465,29 @@ final class SimClient extends Host {
         world.seenPromotions.remove(report.payload().split(" ")[1]);
       }
     }
+  }
+
+  /** The sets have another order in each JVM. */
+  private static String describe(Acknowledgers rule) {
+    return "%d of %s among %s, with the run IDs %s"
+        .formatted(
+            rule.copies(),
+            new TreeSet<>(rule.attached()),
+            new TreeSet<>(rule.replicas()),
+            rule.runIds().map(ids -> ids.stream().map(id -> id.substring(0, 6)).sorted().toList()));
+  }
+
+  /** Empty if the client's writes have no guarantee, or if other monitors give it. */
+  Optional<Acknowledgers> acknowledgers() {
+    return acknowledge
+        .at(clock.now + clockOffset)
+        .filter(rule -> (hasDefaultCopies || copies > 0) && rule.copies() > 0);
+  }
+
+  /** Returns {@code null} if the address leads this client to no server. */
+  SimNode reach(NodeAddress address) {
+    return tunnels.reach(
+        world, world.dns.isName(address) ? resolver.resolve(address, clock.now) : address);
   }
 
   /** Whether the client would send its writes to a process that executes them. */

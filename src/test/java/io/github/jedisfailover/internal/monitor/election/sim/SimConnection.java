@@ -44,12 +44,7 @@ final class SimConnection {
     this.world = world;
     this.client = client;
     this.address = address;
-    node =
-        client.tunnels.reach(
-            world,
-            world.dns.isName(address)
-                ? client.resolver.resolve(address, world.clock.now)
-                : address);
+    node = client.reach(address);
     this.onLoss = onLoss;
     requests = new Pipe(world.clock, client, node);
     replies = new Pipe(world.clock, node, client);

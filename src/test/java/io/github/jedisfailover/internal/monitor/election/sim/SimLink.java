@@ -216,6 +216,7 @@ final class SimLink {
       changeRole(stepDown.master(), true, false);
     } else if (order instanceof CoreAction.PauseWrites pause) {
       node.writesPausedUntil = Math.max(node.writesPausedUntil, world.clock.now + pause.millis());
+      world.hangs.paused(node);
     } else if (order instanceof CoreAction.ResumeWrites) {
       node.writesPausedUntil = 0;
     } else if (order instanceof CoreAction.DismissClients) {

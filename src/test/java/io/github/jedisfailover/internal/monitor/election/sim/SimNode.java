@@ -92,7 +92,7 @@ final class SimNode extends Host {
     lastClientId = 0;
     setting = file.setting;
     world.routes.started(this);
-    NodeAddress master = world.setup.startsWithoutRole() ? CoreAction.Detach.NOBODY : file.master;
+    NodeAddress master = world.startsWithoutRole() ? CoreAction.Detach.NOBODY : file.master;
     replication.start(master, data.load(clock.newId(), master != null));
     world.log("%s starts as a replica of %s, with %s", this, master, data);
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.stream.Stream;
 
 /** Does the work of {@code ElectionSubscription}: keeps one client subscribed on one node. */
 final class SimSubscription {
@@ -56,7 +57,12 @@ final class SimSubscription {
     if (next.node.script != null) {
       return next.node.script.busyReply();
     }
-    next.channels = ElectionChannels.of(client.copies);
+    next.name = client.mayLead ? "" : ElectionChannels.name(client.asked.wish());
+    next.channels =
+        Stream.concat(
+                Stream.of(ElectionChannels.HEARTBEAT),
+                ElectionChannels.of(client.asked.wish()).stream())
+            .toList();
     return "";
   }
 

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.sim.Loss;
+
 /** What the simulation counts, to show that its checks had something to check. */
 enum Tally {
   ELECTIONS,
@@ -64,6 +66,14 @@ enum Tally {
   LOST_DISKS,
   /** Runs that lost an acknowledged write within the limits of {@link WriteCheck}. */
   EXCUSED_LOSSES,
+  /** Runs with the loss {@link Loss#ALL_HOLDERS_RESTARTED}. */
+  LOSSES_AFTER_RESTARTS,
+  /** Runs with the loss {@link Loss#OVERWRITTEN_BY_RESTARTED_MASTER}. */
+  LOSSES_BY_FIXED_ROLES,
+  /** Runs with the loss {@link Loss#WRITTEN_WITHOUT_LEADER}. */
+  LOSSES_WITHOUT_LEADER,
+  /** Runs with the loss {@link Loss#EARLIER_DISK_OF_MASTER}. */
+  LOSSES_BY_EARLIER_DISK,
   /** Runs in which an operator found an acknowledged write on no installed node's disk. */
   WRITES_ON_NO_DISK,
   /**
@@ -73,8 +83,10 @@ enum Tally {
   BEYOND_ASSUMPTION,
   /** Runs that needed an operator, because a member was gone and too few others had a register. */
   OPERATOR_FOR_MEMBERS,
-  /** Runs that needed an operator, because no node was known to have the data. */
+  /** Runs that needed an operator, because a node that may alone have the data was gone. */
   OPERATOR_FOR_DATA,
+  /** Runs with {@code whenUncertain: strict} in which no node was known to have the data. */
+  OPERATOR_WITH_STRICT,
   /** Runs that needed an operator, because a recovery has found a second master. */
   OPERATOR_AFTER_RECOVERY,
   /** Runs that needed an operator after a majority had lost its registers. */

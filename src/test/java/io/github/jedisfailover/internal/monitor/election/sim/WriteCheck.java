@@ -1,43 +1,71 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.base.replication.Acknowledgers;
+import io.github.jedisfailover.internal.monitor.core.sim.AcknowledgedWrites;
+import io.github.jedisfailover.internal.monitor.core.sim.Loss;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
-import java.util.ArrayList;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * The applications' writes. Checks that no lease outlives its master, and that the master has each
- * write for which {@code WAIT} has counted enough replicas.
+ * The applications' writes. Checks that the master has each write that a client has acknowledged,
+ * unless the faults match a {@link Loss} that the settings accept.
  */
 final class WriteCheck {
-  private static final long WAIT_MILLIS = 1_000;
-
   private final ElectionWorld world;
-  private final List<Waiting> waiting = new ArrayList<>();
+  private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
 
-  /** The last acknowledged write. Each one is checked to include its predecessor. */
-  private NodeData.Write acknowledged;
+  /** The writes that {@link Loss#WRITTEN_WITHOUT_LEADER} applies to. */
+  private final Set<NodeData.Write> withoutLeader = new HashSet<>();
+
+  /** The last acknowledged write. */
+  private NodeData.Write last;
 
   /** The last acknowledged write that has reached more than {@link AbandonedNodes}. */
   private NodeData.Write lastInstalled;
 
   private boolean settled;
 
-  private record Waiting(
-      SimNode master, String runId, NodeData.Write write, int copies, long until) {}
-
   WriteCheck(ElectionWorld world) {
     this.world = world;
   }
 
   void advance() {
-    waiting.removeIf(this::hasEnded);
     noteInstalled();
     checkLeases();
     for (SimClient client : world.clientsAndJobs()) {
       if (!client.isPaused() && client.master != null) {
+        client.acknowledgers().ifPresent(rule -> acknowledge(client, rule));
+        client.topologyNodes.forEach(address -> readOffset(client, address));
         write(client, client.master);
       }
+    }
+  }
+
+  private void acknowledge(SimClient client, Acknowledgers rule) {
+    for (NodeData.Write write :
+        client.pending.acknowledge(client.masterRoute, rule, world.clock.now)) {
+      acknowledged.add(write);
+      client.acknowledgedWrites++;
+      last = write;
+      noteInstalled();
+      world.count(Tally.ACKNOWLEDGED_WRITES, 1);
+    }
+  }
+
+  private void readOffset(SimClient client, NodeAddress address) {
+    if (client.pending.isEmpty()) {
+      return;
+    }
+    SimNode node = client.reach(address);
+    boolean reached = node != null && client.talksWith(node, world.clock.now);
+    if (reached && node.isRunning() && !node.replication.isSyncing()) {
+      client.pending.reported(address, node.runId, node.data.info(0));
+    } else {
+      client.pending.failed(address, reached && !node.alive);
     }
   }
 
@@ -50,46 +78,85 @@ final class WriteCheck {
       return;
     }
     world.identities.checkNotForeign(master, client, "writes to");
-    // Without a leader, a job uses a restarted master that its replicas have already copied.
-    if (master == world.master() && (client.mayLead || client.status.copies() >= 0)) {
+    // Until a leader has judged it, a job uses a restarted master that its replicas have copied.
+    boolean led = client.status.copies() >= 0 && !master.replication.isUnacceptedMaster();
+    if (master == world.master() && (client.mayLead || led)) {
       checkHasAcknowledged(master);
     }
     NodeData.Write write = master.data.write();
-    if (client.copies > 0 && client.status.copies() >= client.copies) {
-      waiting.add(
-          new Waiting(master, master.runId, write, client.status.copies(), now + WAIT_MILLIS));
+    if (client.acknowledgers().isPresent() && master.reachesAt(client) <= now) {
+      if (isChosenByRoles(client, master)) {
+        withoutLeader.add(write);
+      }
+      client.pending.add(write, client.masterRoute, master.data.info(0), now);
     }
   }
 
-  private boolean hasEnded(Waiting wait) {
-    SimNode master = wait.master();
-    long now = world.clock.now;
-    if (now > wait.until() || !master.runId.equals(wait.runId()) || !master.isMaster()) {
-      return true;
-    }
-    int copies = 0;
-    for (SimNode replica : world.nodes) {
-      boolean linked = replica.replication.up && replica.replication.isConnectedTo(master);
-      copies +=
-          linked && replica.reachesAt(master) <= now && replica.data.has(wait.write()) ? 1 : 0;
-    }
-    if (!master.isRunning() || copies < wait.copies()) {
+  /** Whether the client follows the nodes' roles to a process that no leader accepts. */
+  private boolean isChosenByRoles(SimClient client, SimNode master) {
+    if (world.records.committed == null || !client.choseWithoutLeader) {
       return false;
     }
-    checkHasAcknowledged(master);
-    acknowledged = wait.write();
-    noteInstalled();
-    world.count(Tally.ACKNOWLEDGED_WRITES, 1);
-    return true;
+    boolean lacksRecord = client.acknowledgers().orElseThrow().runIds().isEmpty();
+    if (master.replication.isUnacceptedMaster() && !world.startsWithoutRole()) {
+      return lacksRecord || !client.mayLead;
+    }
+    return master != world.master()
+        && lacksRecord
+        && !client.mayLead
+        && world.records.hasMajority(master);
   }
 
   private void checkHasAcknowledged(SimNode master) {
+    NodeData.Write contents = master.data.lastWrite();
+    List<NodeData.Write> lost = acknowledged.missingFrom(contents);
+    if (lost.isEmpty()) {
+      return;
+    }
+    if (!isExcused()) {
+      lost.forEach(write -> checkLoss(master, write));
+    }
+    acknowledged.retainOnly(contents);
+    last = null;
+    lastInstalled = null;
+  }
+
+  private void checkLoss(SimNode master, NodeData.Write write) {
+    List<SimNode> keepers =
+        world.installed().stream()
+            .filter(node -> node.data.keeps(write) || node.data.hasDiscarded(write))
+            .filter(node -> node.alive || isAwaited(node) || !wasOverwritten(write))
+            .toList();
+    boolean earlierDisk =
+        world.abandoned.hasOnlySnapshotBefore(master, write)
+            && world.installed().stream().anyMatch(n -> n != master && n.data.hasRestarted());
     world.check(
-        acknowledged == null || master.data.has(acknowledged) || isExcused(),
-        "WRITES: master %s (%s) lacks the acknowledged %s",
+        world.acceptsLosses && (keepers.isEmpty() || withoutLeader.contains(write) || earlierDisk),
+        "WRITES: master %s (%s) lacks the acknowledged %s, which %s had without a restart",
         master,
         master.data,
-        acknowledged);
+        write,
+        keepers);
+    Tally kept = earlierDisk ? Tally.LOSSES_BY_EARLIER_DISK : Tally.LOSSES_WITHOUT_LEADER;
+    Tally loss = keepers.isEmpty() ? lossWithoutKeepers(write) : kept;
+    if (world.count(loss) == 0) {
+      world.log("%s lacks the acknowledged %s: %s", master, write, loss);
+      world.count(loss, 1);
+    }
+  }
+
+  private Tally lossWithoutKeepers(NodeData.Write write) {
+    return wasOverwritten(write) ? Tally.LOSSES_BY_FIXED_ROLES : Tally.LOSSES_AFTER_RESTARTS;
+  }
+
+  private boolean wasOverwritten(NodeData.Write write) {
+    return world.installed().stream().anyMatch(node -> node.data.wasOverwritten(write));
+  }
+
+  /** No recovery waits for another stopped node, because attached ones had all its writes. */
+  private boolean isAwaited(SimNode stopped) {
+    return world.records.committed.group().attached().stream()
+        .anyMatch(address -> world.node(address) == stopped);
   }
 
   /**
@@ -122,13 +189,13 @@ final class WriteCheck {
             || isExcused(),
         "WRITES: no node has the acknowledged %s",
         lastInstalled);
-    world.count(Tally.WRITES_ON_NO_DISK, isOnInstalledNode(acknowledged) ? 0 : 1);
+    world.count(Tally.WRITES_ON_NO_DISK, isOnInstalledNode(last) ? 0 : 1);
     settled = true;
   }
 
   private void noteInstalled() {
-    if (isOnInstalledNode(acknowledged)) {
-      lastInstalled = acknowledged;
+    if (isOnInstalledNode(last)) {
+      lastInstalled = last;
     }
   }
 

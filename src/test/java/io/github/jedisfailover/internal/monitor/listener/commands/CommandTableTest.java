@@ -50,7 +50,7 @@ class CommandTableTest {
           SENTINEL GET-MASTER-ADDR-BY-NAME nope ~ *-1|
           sentinel get-primary-addr-by-name mymaster ~ *2|$9|127.0.0.1|$4|7001|
           sentinel primary nope ~ -ERR No such master with that name|
-          sentinel doubts mymaster ~ *12|$6|chosen|$7|elected|$3|run|$7|lacking|$1|7|$5|epoch|$2|id|$14|replication-id|$3|yes|$7|durable|$3|yes|$5|votes|
+          sentinel doubts mymaster ~ *10|$6|chosen|$7|elected|$1|7|$5|epoch|$2|id|$14|replication-id|$3|yes|$7|durable|$3|yes|$5|votes|
           sentinel is-master-down-by-addr 127.0.0.1 x 1 * ~ -ERR value is not an integer or out of range|
           sentinel is-master-down-by-addr 127.0.0.1 7000 -1 * ~ -ERR value is not an integer or out of range|
           sentinel is-master-down-by-addr 127.0.0.1 0 1 * ~ *3|:0|$1|*|:0|
@@ -109,10 +109,10 @@ class CommandTableTest {
 
   @Test
   void tellsObserversWhichProcessOfTheMasterMayBeUsed() {
-    assertThat(toObserver("sentinel master mymaster")).as("not judged").startsWith("*40|");
+    assertThat(toObserver("sentinel master mymaster")).as("not judged").startsWith("*42|");
     server.process = MasterProcess.of("abc");
     assertThat(toObserver("sentinel master mymaster"))
-        .startsWith("*42|")
+        .startsWith("*44|")
         .endsWith("|$12|usable-runid|$3|abc|");
     assertThat(reply("sentinel master mymaster")).as("to others as Sentinel").startsWith("*40|");
   }

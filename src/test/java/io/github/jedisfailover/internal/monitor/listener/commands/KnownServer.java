@@ -18,6 +18,7 @@ import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A monitor of one group with two replicas, one of them hidden, and another voter. */
 final class KnownServer implements ServerContext {
@@ -51,8 +52,6 @@ final class KnownServer implements ServerContext {
             42,
             true,
             true,
-            false,
-            true,
             "no");
     CoreView.Replica hidden =
         new CoreView.Replica(
@@ -63,8 +62,6 @@ final class KnownServer implements ServerContext {
             MASTER,
             100,
             42,
-            false,
-            false,
             false,
             false,
             "no");
@@ -89,7 +86,8 @@ final class KnownServer implements ServerContext {
             SyncReplicaReport.NONE,
             "",
             false,
-            false);
+            false,
+            Set.of());
     return new CoreView(
         ID, 7, false, 0, true, List.of(master), GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -54,11 +53,7 @@ class ElectionQuestionsIT {
   }
 
   private static ElectionRecord firstRecord(RedisGroup group) {
-    RedisFailoverClient.builder()
-        .nodes(group.addresses())
-        .election(ElectionMode.NODES)
-        .build()
-        .close();
+    RedisFailoverClient.builder().nodes(group.addresses()).build().close();
     RedisNode master = group.master();
     try (Connection connection = connect(master)) {
       return new ElectionQuestions(connection)

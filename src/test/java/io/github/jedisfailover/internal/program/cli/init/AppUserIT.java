@@ -25,7 +25,7 @@ import redis.clients.jedis.Jedis;
 
 /**
  * The user {@code app} from {@code init} runs the commands that common libraries send. {@code
- * RetryVerdictsIT} tests the same user with {@code retryWrites}.
+ * RetryVerdictsIT} tests the same user with retried writes.
  */
 class AppUserIT {
   /** Each line is one command. A subscription lasts only as long as its connection. */

@@ -3,6 +3,10 @@ package io.github.jedisfailover.internal.program.cli.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.settings.ClientDraft;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
@@ -11,6 +15,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -179,6 +184,40 @@ class SettingSourcesTest {
           .withMessageContainingAll("standalone monitor", "jedis-failover-sentinel")
           .withMessageNotContaining("s3cret");
     }
+  }
+
+  /** Its default would otherwise raise the {@code copies} of a group of async applications. */
+  @Test
+  void aMonitorAsksForCopiesOnlyIfItsDurabilityIsSet() {
+    String nodes = "a:6379,b:6379,c:6379";
+
+    assertThat(MonitorSettings.of(Map.of("nodes", nodes))).containsEntry("durability", "async");
+    assertThat(MonitorSettings.of(Map.of("nodes", nodes, "durability", "replicated")))
+        .containsEntry("durability", "replicated");
+  }
+
+  /** The file is the {@code monitor.yml} that {@code init} of 0.10.0 writes. */
+  @Test
+  void aFileWithTheRecommendedPresetGivesTheDefaults() throws IOException {
+    String text =
+        """
+        jedis-failover:
+          master-name: "shop"
+          nodes: "a:6379,b:6379,c:6379"
+          preset: recommended
+          monitor-user: monitor
+          monitor-password: "secret"
+        """;
+    Path file = Files.writeString(directory.resolve("monitor.yml"), text);
+
+    NamedSettings named = new NamedSettings(new ClientDraft());
+    named.add(MonitorSettings.of(SettingsFile.read(file, Map.of())));
+
+    MonitorConfig monitor = named.monitor().orElseThrow();
+    assertThat(monitor.election()).isEqualTo(ElectionMode.NODES);
+    assertThat(monitor.unreachableAfter()).contains(Duration.ofSeconds(3));
+    assertThat(monitor.hungAfter()).contains(Duration.ofSeconds(10));
+    assertThat(named.build().clientConfig().getUser()).isEqualTo("monitor");
   }
 
   @Test
