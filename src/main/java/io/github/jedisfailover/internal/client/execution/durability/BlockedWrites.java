@@ -20,13 +20,24 @@ final class BlockedWrites {
   private static final long LONG_NANOS = 3_000_000_000L;
 
   private final String client;
-  private final AtomicReference<@Nullable Episode> episode = new AtomicReference<>();
+  private final AtomicReference<@Nullable State> state = new AtomicReference<>();
   private final AtomicInteger pollers = new AtomicInteger();
 
   /**
-   * @param cause supplies an empty text once the writes could continue
+   * Only writes that began after the latest change can change the state again. An earlier one may
+   * be acknowledged late, or may still wait because a restart of the master has lost it.
+   *
+   * @param cause null if writes are not blocked; supplies an empty text once they could continue
    */
-  private record Episode(long since, Supplier<String> cause) {}
+  private record State(long since, @Nullable Supplier<String> cause) {
+    boolean isBlocked() {
+      return cause != null;
+    }
+
+    String text() {
+      return cause == null ? "" : cause.get();
+    }
+  }
 
   BlockedWrites(String client) {
     this.client = client;
@@ -42,31 +53,33 @@ final class BlockedWrites {
     if (nanos < LONG_NANOS) {
       return;
     }
-    Episode before = episode.get();
-    if (before != null && !before.cause().get().isEmpty()) {
+    State before = state.get();
+    boolean known = before != null && before.isBlocked();
+    if (before != null && (known ? !before.text().isEmpty() : now - nanos - before.since() < 0)) {
       return;
     }
     String text = cause.get();
-    if (!text.isEmpty()
-        && episode.compareAndSet(before, new Episode(now, cause))
-        && before == null) {
+    State after = new State(before != null && known ? before.since() : now, cause);
+    if (!text.isEmpty() && state.compareAndSet(before, after) && !known) {
       log.warn("[{}] writes are blocked, because {}", client, text);
     }
   }
 
   /** Is called for each write that replicas have acknowledged. */
   void confirmed(long sentAt) {
-    Episode known = episode.get();
-    if (known != null
-        && (sentAt - known.since() > 0 || known.cause().get().isEmpty())
-        && episode.compareAndSet(known, null)) {
-      log.info("[{}] replicas acknowledge writes again", client);
+    for (State known = state.get(); known != null && known.isBlocked(); known = state.get()) {
+      if (sentAt - known.since() <= 0 && !known.text().isEmpty()) {
+        return;
+      }
+      if (state.compareAndSet(known, new State(sentAt, null))) {
+        log.info("[{}] replicas acknowledge writes again", client);
+      }
     }
   }
 
   /** Returns why writes are blocked, or an empty text. */
   String cause() {
-    Episode known = episode.get();
-    return known == null ? "" : known.cause().get();
+    State known = state.get();
+    return known == null ? "" : known.text();
   }
 }
