@@ -34,6 +34,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,7 +155,8 @@ class VotersDefaultIT {
     List<NodeAddress> addresses = voters.all().stream().map(MonitorProcess::address).toList();
     MonitorConfig observer =
         MonitorConfig.builder().voters(addresses.toArray(NodeAddress[]::new)).build();
-    UniqueWrites writes = new UniqueWrites(open(builder(group).monitor(observer)));
+    RedisFailoverClient client = open(builder(group).monitor(observer));
+    UniqueWrites writes = new UniqueWrites(client);
     await().until(() -> have(addresses, 1));
     RedisNode old = group.master();
     List<RedisNode> replicas = group.replicas();
@@ -168,7 +170,10 @@ class VotersDefaultIT {
       }
       await().until(() -> replicas.stream().anyMatch(r -> "master".equals(r.role())));
       long inFlight = load.answered() + 2;
-      assertThat(Stage.holds(Stage.DOWN_AFTER, () -> load.answered() <= inFlight)).isTrue();
+      // The rules drop only what the client sends, so a voter's announcement can still reach it.
+      BooleanSupplier noWriteAtOldMaster =
+          () -> load.answered() <= inFlight || !writesTo(client, old);
+      assertThat(Stage.holds(Stage.DOWN_AFTER, noWriteAtOldMaster)).isTrue();
       partition.heal();
       load.awaitMore(50);
     }
@@ -249,6 +254,11 @@ class VotersDefaultIT {
     replica.command("CONFIG", "SET", "replica-priority", "1");
     replica.command("CONFIG", "SET", "masterauth", "wrong");
     replica.command("CLIENT", "KILL", "TYPE", "master");
+  }
+
+  private static boolean writesTo(RedisFailoverClient client, RedisNode node) {
+    return client.topology().current().master().stream()
+        .anyMatch(master -> master.address().equals(node.address()));
   }
 
   private static RedisNode awaitSoleMaster(RedisGroup group) {
