@@ -35,9 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -174,14 +172,12 @@ class AtMostOnceIT {
                 .metrics(counts)
                 .build()) {
       UnifiedJedis redis = genuine ? failover.redisClient() : own;
-      redis.del("warm-up"); // A new connection would detect the demotion.
+      redis.del("warm-up");
       if (shared == SharedConnections.ALL) {
         counts.repeatUntilShared(() -> redis.del("warm-up")); // It opens in the background.
       }
-      stage.one.promote();
-      stage.master.replicaOf(stage.one);
 
-      Future<Throwable> call = stage.callers.submit(() -> catchThrowable(() -> ship(redis, false)));
+      Future<Throwable> call = stage.demoteMasterDuring(() -> ship(redis, false));
       await().until(() -> stage.master.calls("publish") > 0);
       stage.source.say(stage.one, stage.master);
       source.say(stage.one, stage.master);
@@ -203,14 +199,12 @@ class AtMostOnceIT {
         RedisFailover failover =
             RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
       AbstractPipeline pipeline = (genuine ? failover.redisClient() : own).pipelined();
-      pipeline.sendCommand(new CommandArguments(Command.PING));
-      pipeline.sync(); // A new connection would detect the demotion.
-      stage.one.promote();
-      stage.master.replicaOf(stage.one);
+      pipeline.del("warm-up");
+      pipeline.sync();
       pipeline.set("order", "paid");
       Response<Object> reply = pipeline.eval(script, List.of(), arguments);
 
-      Future<Throwable> call = stage.callers.submit(() -> catchThrowable(pipeline::close));
+      Future<Throwable> call = stage.demoteMasterDuring(pipeline::close);
       await().until(() -> stage.master.calls(command) > 0);
       stage.source.say(stage.one, stage.master);
       source.say(stage.one, stage.master);
@@ -298,24 +292,19 @@ class AtMostOnceIT {
   void aTransactionOfScriptsAtADemotedMasterIsRetriedUnlessItPublishes(boolean publishes)
       throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      FaultStage.warmUp(redis, 1); // A new connection would detect the demotion.
-      stage.one.promote();
-      stage.master.replicaOf(stage.one);
-      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+      redis.del("warm-up");
 
       Future<Throwable> call =
-          stage.callers.submit(
+          stage.demoteMasterDuring(
               () ->
-                  catchThrowable(
-                      () ->
-                          redis.transact(
-                              t -> {
-                                t.sendCommand(
-                                    publishes ? Protocol.Command.PUBLISH : Protocol.Command.MGET,
-                                    "ship",
-                                    "1");
-                                return t.eval("return redis.call('INCR', KEYS[1])", 1, "paid");
-                              })));
+                  redis.transact(
+                      t -> {
+                        t.sendCommand(
+                            publishes ? Protocol.Command.PUBLISH : Protocol.Command.MGET,
+                            "ship",
+                            "1");
+                        return t.eval("return redis.call('INCR', KEYS[1])", 1, "paid");
+                      }));
       await().until(() -> stage.master.calls("exec") > 0);
       stage.source.say(stage.one, stage.master);
 
@@ -351,12 +340,8 @@ class AtMostOnceIT {
     String script = publishesFirst ? publish + write : write + publish;
     try (RedisFailoverClient redis = client(Durability.ASYNC, shared)) {
       String digest = redis.scriptLoad(script);
-      stage.one.promote();
-      stage.master.replicaOf(stage.one);
-      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
 
-      Future<Throwable> call =
-          stage.callers.submit(() -> catchThrowable(() -> run(redis, form, script, digest)));
+      Future<Throwable> call = stage.demoteMasterDuring(() -> run(redis, form, script, digest));
       // Markers are scripts too. Redis 6.2 has none, and does not count a script's rejected write.
       String ran = DefaultServer.isRedis6() ? "cmdstat_eval.*" : "cmdstat_incr";
       await()
