@@ -20,6 +20,12 @@ public interface BuiltInSource extends TopologySource {
   /** The latest reports of the monitors or nodes. Thread-safe, and does no I/O. */
   Opinions opinions();
 
+  /**
+   * Gives up the lead, the monitor's port and its state directory before it returns. The client's
+   * calls continue until it is closed.
+   */
+  default void withdraw() {}
+
   /** Describes the source's threads that keep failing. */
   default List<String> threadProblems() {
     return List.of();

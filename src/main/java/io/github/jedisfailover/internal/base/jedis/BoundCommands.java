@@ -43,6 +43,10 @@ final class BoundCommands {
       replies.add(SafeEncoder.encode("OK"));
       return replies;
     }
+    if (connection.mayOpenWith(commands)) {
+      receive(commands, connection.open(commands), replies);
+      return replies;
+    }
     connection.use(
         loan -> {
           int from = 0;
@@ -73,10 +77,14 @@ final class BoundCommands {
   void exchange(
       ClientCalls.Loan loan, List<CommandArguments> commands, List<@Nullable Object> replies) {
     if (!commands.isEmpty()) {
-      List<@Nullable Object> raw = loan.batch(commands, state.isQueueing());
-      for (int i = 0; i < commands.size(); i++) {
-        replies.add(received(commands.get(i), raw.get(i)));
-      }
+      receive(commands, loan.batch(commands, state.isQueueing()), replies);
+    }
+  }
+
+  private void receive(
+      List<CommandArguments> commands, List<@Nullable Object> raw, List<@Nullable Object> replies) {
+    for (int i = 0; i < commands.size(); i++) {
+      replies.add(received(commands.get(i), raw.get(i)));
     }
   }
 

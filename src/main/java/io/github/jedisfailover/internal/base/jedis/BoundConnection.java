@@ -55,6 +55,18 @@ final class BoundConnection {
     }
   }
 
+  /** Returns whether {@link #open} may run these commands. */
+  boolean mayOpenWith(List<CommandArguments> commands) {
+    return loan == null && state.isEmpty() && commands.stream().allMatch(OpeningCommands::contain);
+  }
+
+  /** Borrows a connection on which the commands have run, and returns their replies. */
+  List<@Nullable Object> open(List<CommandArguments> commands) {
+    ClientCalls.Opened opened = calls.borrow(this, abort, commands);
+    loan = opened.loan();
+    return opened.replies();
+  }
+
   private void applyTimeout(Connection connection) {
     if (timeoutMillis != UNCHANGED) {
       connection.setSoTimeout(timeoutMillis);
@@ -74,7 +86,7 @@ final class BoundConnection {
     if (held != null) {
       return held;
     }
-    Loan borrowed = calls.borrow(this, abort);
+    Loan borrowed = calls.borrow(this, abort, List.of()).loan();
     loan = borrowed;
     boolean restored = false;
     try {
@@ -124,6 +136,9 @@ final class BoundConnection {
   /** Sends a command after which the application reads the connection itself. */
   void beginStream(CommandArguments command, ConnectionEffect effect) {
     Loan used = loan();
+    if (effect == ConnectionEffect.SUBSCRIBE) {
+      used.prepareSubscription();
+    }
     // Jedis' listeners remove the timeout before they subscribe, and restore it when they end.
     listening = effect == ConnectionEffect.SUBSCRIBE && infinite;
     if (!listening) {

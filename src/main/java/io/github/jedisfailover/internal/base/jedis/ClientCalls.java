@@ -39,8 +39,12 @@ public interface ClientCalls {
    * Borrows a connection to the master.
    *
    * @param holder the client takes the connection back once this object is unreachable
+   * @param first {@link OpeningCommands} that are retried like the search for a connection
    */
-  Loan borrow(Object holder, CallAbort abort);
+  Opened borrow(Object holder, CallAbort abort, List<CommandArguments> first);
+
+  /** A connection, and the replies to its first commands. */
+  record Opened(Loan loan, List<@Nullable Object> replies) {}
 
   /** A borrowed connection, whose commands are not retried. */
   interface Loan {
@@ -62,6 +66,9 @@ public interface ClientCalls {
     default void outlastingStall(Runnable exchange) {
       exchange.run();
     }
+
+    /** Is called before the first subscription. */
+    default void prepareSubscription() {}
 
     /** Sends and flushes a command. Any thread may call it while another one reads. */
     void stream(CommandArguments command);
@@ -103,4 +110,9 @@ public interface ClientCalls {
   @Nullable RedisProtocol protocol();
 
   @Nullable HostAndPort master();
+
+  /** Returns false while no node answers. Never blocks. */
+  default boolean reachesNode() {
+    return true;
+  }
 }

@@ -56,8 +56,14 @@ record ForeignCalls(UnifiedJedis client) implements ClientCalls {
   }
 
   @Override
-  public Loan borrow(Object holder, CallAbort abort) {
-    return new Borrowed(connection());
+  public Opened borrow(Object holder, CallAbort abort, List<CommandArguments> first) {
+    Borrowed loan = new Borrowed(connection());
+    try {
+      return new Opened(loan, first.isEmpty() ? List.of() : loan.batch(first, false));
+    } catch (RuntimeException | Error e) {
+      loan.giveBack(null);
+      throw e;
+    }
   }
 
   private Connection connection() {

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -512,12 +513,23 @@ public final class NodePool {
     return lent.server().process(address.toString());
   }
 
-  /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
-  public PubSubLink borrowForPubSub() {
+  /**
+   * As {@link #borrow()}, for a subscription: closed and not lent again when it ends.
+   *
+   * @param preparation may run commands before the connection subscribes
+   */
+  public PubSubLink borrowForPubSub(Consumer<NodeConnection> preparation) {
     NodeConnection connection = borrowWithin(null, null, true);
     requireAnswered(connection);
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
-    return new PubSubLink(connection);
+    PubSubLink link = new PubSubLink(connection);
+    try {
+      preparation.accept(connection);
+    } catch (RuntimeException | Error e) {
+      link.close();
+      throw e;
+    }
+    return link;
   }
 
   ConsumerLoad consumerLoad() {

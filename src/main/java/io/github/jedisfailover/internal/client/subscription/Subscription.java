@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.client.execution.failure.NotConnectedExc
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.PubSubLink;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeRole;
@@ -45,6 +46,8 @@ public final class Subscription extends Connection {
   private final NodeSearch search;
   private final Object listener;
   private final boolean byReadFrom;
+  private final BreakWatch breaks;
+  private final Runnable cancellation = this::cancel;
   private final int turn =
       System.identityHashCode(this); // so that subscriptions share the replicas
   private final Heartbeat heartbeat = new Heartbeat();
@@ -63,7 +66,9 @@ public final class Subscription extends Connection {
   private boolean interrupted;
   private boolean refusalLogged;
 
-  private Subscription(CallContext context, CallsInFlight calls, Object listener) {
+  private Subscription(
+      CallContext context, CallsInFlight calls, Object listener, boolean throwsAtBreak) {
+    this.breaks = new BreakWatch(throwsAtBreak);
     this.calls = calls;
     this.context = context;
     this.search = new NodeSearch(context);
@@ -79,7 +84,15 @@ public final class Subscription extends Connection {
 
   /** The listener's first read connects, so that it can unsubscribe while there is no master. */
   public static Subscription open(CallContext context, CallsInFlight calls, Object listener) {
-    return new Subscription(context, calls, listener);
+    return new Subscription(context, calls, listener, false);
+  }
+
+  /**
+   * Works like {@link #open}, but throws if the connection breaks while its server keeps running.
+   * Code for a {@code JedisPool} recovers in its own loop, and a {@link GapListener} needs none.
+   */
+  public static Subscription ofPool(CallContext context, CallsInFlight calls, Object listener) {
+    return new Subscription(context, calls, listener, !(listener instanceof GapListener));
   }
 
   /** The client's counters take a subscription for a call while it awaits or has a connection. */
@@ -92,6 +105,7 @@ public final class Subscription extends Connection {
   /** Unlike a reconnection, the first connection has the deadline of a call. */
   private void start(BooleanSupplier unwanted) {
     started = true;
+    context.subscribers().add(cancellation);
     countedAsCall(true);
     search.runUnless(unwanted, BORROW, intent(), turn, (node, rounds) -> connect(node));
     if (protocol != RedisProtocol.RESP3 && isTokenBasedAuthenticationEnabled()) {
@@ -195,7 +209,10 @@ public final class Subscription extends Connection {
       backlog.clear();
       return null;
     }
-    if (!connected && !conversation.wantsNothing() && pauseNanos() == 0) {
+    if (!connected
+        && !conversation.wantsNothing()
+        && !breaks.isUnexplained()
+        && pauseNanos() == 0) {
       connectOnce();
     }
     Object reply = backlog.next();
@@ -293,6 +310,7 @@ public final class Subscription extends Connection {
           lane.pool().address(),
           cause.getMessage());
       Attempt.book(lane, cause, context.trouble());
+      breaks.broke(cause);
     }
   }
 
@@ -304,6 +322,7 @@ public final class Subscription extends Connection {
     if (conversation.endsHere(isOver())) {
       return;
     }
+    breaks.throwIfUnexplained();
     long pause = pauseNanos();
     if (pause == 0) {
       connectOnce();
@@ -332,8 +351,20 @@ public final class Subscription extends Connection {
   }
 
   private Lane connect(Lane node) {
-    use(node, node.pool().borrowForPubSub());
+    PubSubLink made = node.pool().borrowForPubSub(connection -> prepare(node, connection));
+    if (breaks.isUnexplained()) {
+      made.close();
+    } else {
+      use(node, made);
+    }
     return node;
+  }
+
+  private void prepare(Lane node, NodeConnection connection) {
+    if (!node.isReplica()) {
+      context.keyspaceFlags().addAt(node.pool(), connection);
+    }
+    breaks.connected(node.pool(), connection);
   }
 
   private void tellGap() {
@@ -395,6 +426,7 @@ public final class Subscription extends Connection {
   @Override
   public void close() {
     backlog.clear(); // The listener keeps its reference to this connection.
+    context.subscribers().remove(cancellation);
     conversation.end();
     countedAsCall(false);
   }

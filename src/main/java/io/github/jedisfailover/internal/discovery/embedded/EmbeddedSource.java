@@ -137,6 +137,13 @@ public final class EmbeddedSource implements SwitchoverSource {
   }
 
   @Override
+  public void withdraw() {
+    if (owned) {
+      runtime.close();
+    }
+  }
+
+  @Override
   public void close() {
     unsubscribe.getAndSet(NOTHING).run();
     lease.close();

@@ -79,7 +79,8 @@ class RefusedDialsTest implements MonotonicClock {
   @ParameterizedTest
   @ValueSource(ints = {3, 200})
   void theDialsDoNotGrowWithTheNumberOfCallers(int count) throws Exception {
-    List<Runnable> kinds = List.of(pool::borrow, pool.dialler()::dial, pool::borrowForPubSub);
+    List<Runnable> kinds =
+        List.of(pool::borrow, pool.dialler()::dial, () -> pool.borrowForPubSub(connection -> {}));
     Set<Throwable> dials = new HashSet<>(Set.of(refusalOf(pool::borrow)));
 
     for (int interval = 0; interval < 5; interval++) {

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableExcha
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -47,10 +48,20 @@ final class TransactionConnection {
 
   /** Returns the connection, and first borrows one if none is held. */
   NodeConnection get(WriteRecovery recovery, TransactionDeadline deadline) {
+    return get(recovery, deadline, UnaryOperator.identity());
+  }
+
+  /**
+   * @param preparation adds a step to the borrowing
+   */
+  NodeConnection get(
+      WriteRecovery recovery, TransactionDeadline deadline, UnaryOperator<Lender> preparation) {
     NodeConnection own = held;
     if (own == null) {
       try {
-        own = master.borrow(deadline.resume().start(), recovery.forNextAttempt(source));
+        own =
+            master.borrow(
+                deadline.resume().start(), preparation.apply(recovery.forNextAttempt(source)));
       } finally {
         deadline.pause();
       }

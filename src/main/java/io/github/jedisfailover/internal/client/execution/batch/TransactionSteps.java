@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.batch;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.jedis.OpeningCommands;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.WriteRecovery;
 import io.github.jedisfailover.internal.client.execution.durability.DurableExchange;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -39,6 +41,22 @@ record TransactionSteps(
       throw queue.notApplied("it is closed", null);
     }
     return pooled.get(recovery, deadline);
+  }
+
+  /** Returns whether {@link #open} may run this command. */
+  boolean mayOpenWith(CommandArguments command) {
+    return !pooled.isHeld() && !pooled.isClosed() && OpeningCommands.contain(command);
+  }
+
+  /** Borrows a connection on which the command has run, and returns its result. */
+  <T> T open(CommandObject<T> command) {
+    Opening opening = new Opening(List.of(command.getArguments()));
+    pooled.get(recovery, deadline, opening::after);
+    Object reply = opening.replies().get(0);
+    if (reply instanceof JedisDataException error) {
+      throw error;
+    }
+    return command.getBuilder().build(reply);
   }
 
   /**

@@ -26,6 +26,7 @@ public record CallPaths(
     RedisProtocol protocol,
     CallsInFlight calls,
     BoundObjects bound,
+    Borrowers borrowers,
     PoolAdvice advice) {
 
   /** Returns the calls for one pipeline, transaction or subscription of Jedis' own clients. */

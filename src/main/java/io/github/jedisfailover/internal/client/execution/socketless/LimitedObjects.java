@@ -100,6 +100,7 @@ public final class LimitedObjects {
    */
   public Jedis borrow(Duration maxWait) {
     Duration limit = maxWait.isNegative() ? context.config().callTimeout() : maxWait;
+    NodePresence.awaitAny(context, paths.borrowers()::isClosed);
     requireOpen();
     long start = context.clock().millis();
     try {
@@ -126,7 +127,7 @@ public final class LimitedObjects {
   }
 
   private void requireOpen() {
-    if (context.closed().getAsBoolean()) {
+    if (paths.borrowers().isClosed()) {
       throw RoutingExecutor.closedClient(context);
     }
   }
@@ -183,7 +184,7 @@ public final class LimitedObjects {
     return loans.waiting();
   }
 
-  /** Wakes the waiting borrowers, which then throw. The client must have been closed. */
+  /** Wakes the waiting borrowers, which then throw. The client must be closing. */
   public void close() {
     loans.dissolve();
   }

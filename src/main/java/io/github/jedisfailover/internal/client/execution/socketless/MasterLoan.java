@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.CallAbort;
 import io.github.jedisfailover.internal.base.jedis.ClientCalls;
 import io.github.jedisfailover.internal.client.execution.adapter.BorrowerDurableWrites;
+import io.github.jedisfailover.internal.client.execution.batch.Opening;
 import io.github.jedisfailover.internal.client.execution.batch.UnconfirmedWrites;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
@@ -45,12 +46,13 @@ final class MasterLoan implements ClientCalls.Loan {
   private final NodeConnection connection;
   private final NodePool node;
   private final BoundObjects.Registration registration;
+  private final Runnable endSubscription;
 
-  MasterLoan(ConnectionCalls calls, Object holder, CallAbort abort) {
+  private MasterLoan(ConnectionCalls calls, Object holder, CallAbort abort, NodeConnection lent) {
     this.calls = calls;
     this.context = calls.paths.context();
     this.abort = abort;
-    NodeConnection lent = calls.paths.master().borrow(context.clock().nanos(), Lender.CONSUMER);
+    endSubscription = lent::abort;
     connection = lent;
     node = NodePool.lenderOf(lent);
     registration = calls.paths.bound().register(holder, lent);
@@ -58,6 +60,26 @@ final class MasterLoan implements ClientCalls.Loan {
     CallsInFlight inFlight = calls.paths.calls(); // The connection must not refer to its holder.
     lent.leftovers().onSubscribe(() -> inFlight.exclude(lent));
     abort.attach(lent::abort);
+  }
+
+  /** See {@link ClientCalls#borrow}. */
+  static ClientCalls.Opened open(
+      ConnectionCalls calls, Object holder, CallAbort abort, List<CommandArguments> first) {
+    CallContext context = calls.paths.context();
+    Opening opening = new Opening(first);
+    CallTrace trace =
+        first.isEmpty() || !context.watch().isObserved() ? null : context.watch().pipeline(first);
+    Supplier<NodeConnection> borrow =
+        () -> {
+          NodeConnection lent =
+              calls.paths.master().borrow(context.clock().nanos(), opening.after(Lender.CONSUMER));
+          if (trace != null) {
+            trace.at(NodePool.lenderOf(lent));
+          }
+          return lent;
+        };
+    NodeConnection lent = trace == null ? borrow.get() : trace.around(borrow);
+    return new ClientCalls.Opened(new MasterLoan(calls, holder, abort, lent), opening.replies());
   }
 
   @Override
@@ -87,6 +109,7 @@ final class MasterLoan implements ClientCalls.Loan {
   @SuppressWarnings("NullAway") // The result is null only if the command's builder returns null.
   private <T> T execute(CommandObject<T> command) {
     CommandArguments arguments = command.getArguments();
+    context.note(arguments);
     if (Cursors.index(arguments) > 0) {
       return calls.scan(command, step -> CursorSteps.execute(node, connection, step));
     }
@@ -133,7 +156,7 @@ final class MasterLoan implements ClientCalls.Loan {
         replies.addAll(connection.getMany(sent - replies.size()));
         prepareWait(command);
       }
-      context.scripts().note(command);
+      context.note(command);
       connection.sendCommand(command);
       sent++;
     }
@@ -195,6 +218,12 @@ final class MasterLoan implements ClientCalls.Loan {
   }
 
   @Override
+  public void prepareSubscription() {
+    context.keyspaceFlags().addAt(node, connection);
+    context.subscribers().add(endSubscription);
+  }
+
+  @Override
   public void stream(CommandArguments command) {
     connection.send(command);
   }
@@ -211,6 +240,7 @@ final class MasterLoan implements ClientCalls.Loan {
       clean = resets != null && reset(resets);
     } finally {
       abort.attach(null);
+      context.subscribers().remove(endSubscription);
       registration.end();
       if (clean) {
         connection.leftovers().selectedBack();

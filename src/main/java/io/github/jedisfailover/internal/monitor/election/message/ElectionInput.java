@@ -66,6 +66,9 @@ public sealed interface ElectionInput {
   /** This is a {@code monitor} process, which shares its CPU with no application. */
   record Standalone() implements ElectionInput {}
 
+  /** The client is closing, so it gives up the lead and no longer stands for election. */
+  record Withdrawal() implements ElectionInput {}
+
   /** A call has failed at this node. */
   record Hint(NodeAddress node) implements ElectionInput {
     // The generated methods would be linked during the first failure, by all callers at once.
