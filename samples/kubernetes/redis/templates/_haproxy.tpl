@@ -1,24 +1,5 @@
-{{- define "redis.haproxy" -}}
-global
-  # The probes must get a connection while the clients have reached their limit.
-  maxconn {{ add .Values.proxy.maxConnections 20 }}
-  # A stopping proxy no longer checks the servers, and pooled connections would never end.
-  hard-stop-after 2s
-
-defaults
-  mode tcp
-  retries 0
-  timeout connect 3s
-  timeout check 2s
-  # Pools, subscribers and blocking commands keep idle connections. TCP keepalive finds the abandoned ones.
-  timeout client 24d
-  timeout server 24d
-  timeout client-fin 30s
-  timeout server-fin 30s
-  option tcpka
-  clitcpka-idle 60s
-  srvtcpka-idle 60s
-
+{{/* The parts of the proxy that only Kubernetes needs. _haproxy-config.tpl has the rest. */}}
+{{- define "redis.haproxyResolvers" -}}
 # A Service that is created again has a new address. While DNS fails, the last address stays valid.
 resolvers cluster
   parse-resolv-conf
@@ -27,14 +8,9 @@ resolvers cluster
   hold other 24d
   hold refused 24d
   hold timeout 24d
+{{- end }}
 
-frontend master
-  bind :6379
-  maxconn {{ int .Values.proxy.maxConnections }}
-  # HAProxy counts every server as up until its first check.
-  tcp-request connection reject unless { var(proc.checked) -m found } { nbsrv(servers) eq 1 }
-  default_backend servers
-
+{{- define "redis.haproxyProbes" -}}
 frontend probes
   mode http
   bind :8080
@@ -43,18 +19,9 @@ frontend probes
   http-request return status 200 if { path /readyz } { var(proc.reached) -m found } { nbsrv(reachable) gt 0 }
   http-request return status 200 if { path /master } { var(proc.checked) -m found } { nbsrv(servers) eq 1 }
   http-request return status 503
+{{- end }}
 
-backend servers
-  {{- include "redis.haproxyAuth" . }}
-  tcp-check send "INFO replication\r\nQUIT\r\n"
-  tcp-check expect on-error "The server is not a master" string role:master
-  tcp-check expect on-error "The master has no replica" string state=online
-  tcp-check expect on-error "The master has no healthy replica" ! string min_slaves_good_slaves:0
-  tcp-check set-var(proc.checked) bool(true)
-  # Three failures in a row take about 0.7 s for a demoted master, 2 s for a lost host, and 7 s for a master that hangs.
-  default-server check inter 500ms fastinter 100ms downinter 250ms rise 1 fall 3 on-marked-down shutdown-sessions
-  {{- include "redis.haproxyServers" . }}
-
+{{- define "redis.haproxyReachable" -}}
 # This backend gets no connections. It counts the servers that accept the password, whatever their role.
 backend reachable
   {{- include "redis.haproxyAuth" . }}

@@ -53,6 +53,9 @@ final class CertificateFiles {
       files.putAll(source.select(node.host(), true, plan.directory(node) + "/tls/"));
     }
     files.putAll(source.select("app", false, GroupPlan.APPLICATION + "/tls/"));
+    if (plan.proxy().isPresent()) {
+      files.putAll(source.select("app", false, GroupPlan.PROXY + "/tls/"));
+    }
     return files;
   }
 

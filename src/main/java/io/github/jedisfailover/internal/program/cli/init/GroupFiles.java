@@ -43,6 +43,7 @@ final class GroupFiles {
       files.put(directory + plan.server() + unit, Template.render("server.service", values));
       files.put(directory + "jedis-failover" + unit, Template.render("monitor.service", values));
     }
+    plan.proxy().ifPresent(listen -> files.putAll(ProxyFiles.of(plan, listen, shared)));
     return files;
   }
 

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * channels, which appear only in the ACL file.
  *
  * @param server {@code redis} or {@code valkey}
+ * @param proxy where an HAProxy listens, if its files are wanted
  */
 @NullMarked
 record GroupPlan(
@@ -26,8 +28,10 @@ record GroupPlan(
     String maxmemory,
     BindAddresses bind,
     boolean tls,
-    AppChannels channels) {
+    AppChannels channels,
+    Optional<NodeAddress> proxy) {
   static final String APPLICATION = "application";
+  static final String PROXY = "proxy";
 
   private static final String ETC = "/etc/jedis-failover/";
   private static final int FEWEST_NODES = 3;
@@ -71,6 +75,16 @@ record GroupPlan(
         maxmemory.matches("(?i)0|[1-9]\\d{6,14}b?|[1-9]\\d{3,11}kb?|[1-9]\\d{0,8}[mg]b?"),
         "--maxmemory must be 0 or a whole size from 1mb, such as 512mb or 4gb",
         maxmemory);
+    proxy.ifPresent(listen -> checkProxy(listen, nodes));
+  }
+
+  private static void checkProxy(NodeAddress listen, List<NodeAddress> nodes) {
+    require(Hosts.isAddress(listen.host()), "--proxy must have an IP address", listen);
+    require(
+        listen.port() >= FIRST_PORT,
+        "--proxy must have a port from 1024, because the proxy does not run as root",
+        listen);
+    require(!nodes.contains(listen), "--proxy must not be the address of a node", listen);
   }
 
   static void require(boolean condition, String rule, Object value) {
@@ -82,9 +96,8 @@ record GroupPlan(
   /** The name of a node's directory in the output. It has no colon, which scp would misread. */
   String directory(NodeAddress node) {
     String host = node.host().replace(':', '_');
-    return node.port() == DEFAULT_PORT && !APPLICATION.equals(host)
-        ? host
-        : host + "+" + node.port();
+    boolean reserved = APPLICATION.equals(host) || proxy.isPresent() && PROXY.equals(host);
+    return node.port() == DEFAULT_PORT && !reserved ? host : host + "+" + node.port();
   }
 
   /** The name of a node's units and directories, which is unique on its host. */

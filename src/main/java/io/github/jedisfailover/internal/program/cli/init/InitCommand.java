@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -99,6 +100,13 @@ public final class InitCommand implements Callable<Integer> {
   private @Nullable List<String> channels;
 
   @Option(
+      names = "--proxy",
+      paramLabel = "ADDRESS:PORT",
+      description =
+          "Also write the files of an HAProxy that listens there and leads to the master, for programs that take only a host and a port.")
+  private @Nullable String proxy;
+
+  @Option(
       names = "--users",
       paramLabel = "FILE",
       description = "Reuse the group's users.acl and its passwords, to add or replace a host.")
@@ -131,7 +139,7 @@ public final class InitCommand implements Callable<Integer> {
           "init needs --name and --nodes, or --existing for a running group.");
     }
     List<NodeAddress> members =
-        nodes.stream().flatMap(InitCommand::items).map(InitCommand::node).toList();
+        nodes.stream().flatMap(InitCommand::items).map(item -> address("--nodes", item)).toList();
     return new GroupPlan(
         name,
         members,
@@ -144,7 +152,8 @@ public final class InitCommand implements Callable<Integer> {
         tls != null,
         channels == null
             ? AppChannels.NONE
-            : new AppChannels(channels.stream().flatMap(InitCommand::items).distinct().toList()));
+            : new AppChannels(channels.stream().flatMap(InitCommand::items).distinct().toList()),
+        Optional.ofNullable(proxy).map(text -> address("--proxy", text)));
   }
 
   /** An unset shell variable must not open all interfaces. */
@@ -160,19 +169,19 @@ public final class InitCommand implements Callable<Integer> {
     return Stream.of(list.split(",")).map(String::strip).filter(item -> !item.isEmpty());
   }
 
-  private static NodeAddress node(String text) {
+  private static NodeAddress address(String option, String text) {
     if (text.contains("@")) {
       throw new IllegalArgumentException(
-          "--nodes must have HOST or HOST:PORT, without credentials.");
+          option + " must have HOST or HOST:PORT, without credentials.");
     }
     if (text.matches("[^\\[/]*:[^/]*:.*")) {
       throw new IllegalArgumentException(
-          "--nodes must have IPv6 addresses in brackets, was '" + text + "'");
+          option + " must have IPv6 addresses in brackets, was '" + text + "'");
     }
     try {
       return Addresses.node(text);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("--nodes: " + e.getMessage(), e);
+      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
     }
   }
 
@@ -199,7 +208,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private String writeForExisting(String server) {
-    if (Stream.of(name, nodes, tls, maxmemory, bind, httpBind, channels, users)
+    if (Stream.of(name, nodes, tls, maxmemory, bind, httpBind, channels, proxy, users)
         .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
           "--existing keeps the servers' settings, so it accepts only --server and --output.");

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli.init;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -29,7 +30,21 @@ final class NextSteps {
     if (!hasJar) {
       values.put("noJar", "");
     }
-    return Template.render(newGroup ? "steps.txt" : "steps-added.txt", values);
+    return Template.render(newGroup ? "steps.txt" : "steps-added.txt", values)
+        + plan.proxy().map(listen -> proxy(listen, plan.tls(), output, newGroup)).orElse("");
+  }
+
+  private static String proxy(NodeAddress listen, boolean tls, Path output, boolean newGroup) {
+    Map<String, String> values = new HashMap<>();
+    values.put("listen", listen.toString());
+    values.put("proxyOutput", quoted(output.resolve(GroupPlan.PROXY)));
+    if (!newGroup) {
+      values.put("added", "");
+    }
+    if (tls && !Hosts.isLoopback(listen.host())) {
+      values.put("exposed", "");
+    }
+    return Template.render("steps-proxy.txt", values);
   }
 
   static String forExistingServers(String server, Path output) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,10 +53,19 @@ class InitTest {
     List<NodeAddress> nodes =
         Stream.of("redis-0", "redis-1", "redis-2").map(Addresses::node).toList();
     BindAddresses bind = new BindAddresses(nodes, List.of(), List.of("127.0.0.1"));
-    GroupPlan plan = new GroupPlan("shop", nodes, "redis", "512mb", bind, true, AppChannels.NONE);
+    GroupPlan plan =
+        new GroupPlan(
+            "shop",
+            nodes,
+            "redis",
+            "512mb",
+            bind,
+            true,
+            AppChannels.NONE,
+            Optional.of(Addresses.node("127.0.0.1:6380")));
     Map<Path, String> expected = new TreeMap<>();
     GroupFiles.of(plan, user -> user + "-secret").entrySet().stream()
-        .filter(file -> file.getKey().matches("(redis-0|application)/.*"))
+        .filter(file -> file.getKey().matches("(redis-0|application|proxy)/.*"))
         .forEach(
             file ->
                 expected.put(
@@ -77,13 +87,13 @@ class InitTest {
 
   @Test
   void eachPasswordIsOnlyWhereItIsNeeded() throws IOException {
-    Printed printed = init("out", NAME, NODES).ends(0);
+    Printed printed = init("out", NAME, NODES, "--proxy=127.0.0.1:6380").ends(0);
     init("other", NAME, NODES).ends(0);
     UsersFile users = UsersFile.read(directory.resolve("out/redis-2/users.acl"));
     Map<String, String> places =
         Map.of(
             "app",
-            "application.yml jedis-failover.properties",
+            "application.yml jedis-failover.properties haproxy.cfg",
             "monitor",
             "application.yml jedis-failover.properties monitor.yml",
             "operator",
@@ -165,6 +175,13 @@ class InitTest {
           --name=a -n=a,b,c --channels=sales:[^,]*   | Write ? for a comma
           --name=a -n=a,b,c --channels=&sales        | without a leading &
           --name=shop -n=a,b,c --channels=sales --users=samples/production/users.acl | Add &sales
+          --name=a -n=a,b,c --proxy=proxy:6380       | --proxy must have an IP address
+          --name=a -n=a,b,c --proxy=127.0.0.1:80     | a port from 1024
+          --name=a -n=a,b,c --proxy=::1:6380         | --proxy must have IPv6 addresses in brackets
+          --name=a -n=a,b,c --proxy=me:secret@c      | without credentials
+          --name=a -n=a,b,c --proxy=                 | --proxy
+          --name=a -n=a,b,127.0.0.1 --proxy=127.0.0.1 | the address of a node
+          --existing --proxy=127.0.0.1:6380   | accepts only
           --existing --channels=sales         | accepts only
           --name=a --existing                 | accepts only
           """)
