@@ -226,11 +226,13 @@ class InitIT {
   @Test
   void systemdAcceptsTheUnits() throws IOException {
     SearchPath.assumeInstalled("systemd-analyze");
-    Printed.here("init", "--name=shop", "--nodes=a,b,c", "--output=" + root).ends(0);
+    SearchPath.assumeInstalled("haproxy");
+    Printed.here("init", "--name=shop", "--nodes=a,b,c", "--proxy=127.0.0.1", "--output=" + root)
+        .ends(0);
     Printed.here("init", "--existing", "--output=" + root + "/a/packaged.service.d").ends(0);
     Files.writeString(root.resolve("a/packaged.service"), "[Service]\nExecStart=/missing\n");
     try (Shell shell = new Shell(root, "Redis 7.0")) {
-      assertThat(shell.run("systemd-analyze verify a/*.service"))
+      assertThat(shell.run("systemd-analyze verify a/*.service proxy/*.service"))
           .doesNotContain("shop", "packaged");
     }
   }
