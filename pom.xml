@@ -558,6 +558,21 @@
                 <artifactItem>
                   <groupId>redis.clients</groupId>
                   <artifactId>jedis</artifactId>
+                  <version>3.3.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>redis.clients</groupId>
+                  <artifactId>jedis</artifactId>
+                  <version>3.10.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>redis.clients</groupId>
+                  <artifactId>jedis</artifactId>
+                  <version>4.4.8</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>redis.clients</groupId>
+                  <artifactId>jedis</artifactId>
                   <version>5.2.0</version>
                 </artifactItem>
                 <artifactItem>

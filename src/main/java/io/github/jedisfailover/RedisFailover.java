@@ -3,6 +3,7 @@ package io.github.jedisfailover;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
+import io.github.jedisfailover.internal.base.jedis.LateCast;
 import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.JedisClientFactory;
 import io.github.jedisfailover.topology.TopologyView;
@@ -67,7 +68,7 @@ public class RedisFailover implements AutoCloseable {
    * @return the provider; a {@code PooledConnectionProvider}
    */
   public ConnectionProvider connectionProvider() {
-    return runtime.provider();
+    return LateCast.<ConnectionProvider>to(runtime.provider());
   }
 
   /**

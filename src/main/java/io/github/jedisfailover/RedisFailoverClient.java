@@ -73,7 +73,8 @@ public class RedisFailoverClient extends RoutedJedis {
   }
 
   /**
-   * A builder with the defaults.
+   * A builder with the defaults. With Jedis 3 or 4, the JVM cannot link this class, and throws
+   * {@link NoClassDefFoundError}. The manual's page "Other clients" has the remedy.
    *
    * @return the builder
    * @throws io.github.jedisfailover.exceptions.UnsupportedJedisException if the Jedis on the class

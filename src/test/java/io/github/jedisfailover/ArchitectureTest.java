@@ -396,7 +396,8 @@ class ArchitectureTest {
   void whatSaysThatJedisIsTooOldNeedsNoJedis() {
     noClasses()
         .that()
-        .haveNameMatching(".*\\.(JedisVersion|JedisVersionAutoConfiguration|UnsupportedJedis\\w+)")
+        .haveNameMatching(
+            ".*\\.(JedisVersion|LateCast|JedisVersionAutoConfiguration|UnsupportedJedis\\w+)")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("redis.clients..")

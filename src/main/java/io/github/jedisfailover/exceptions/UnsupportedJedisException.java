@@ -40,7 +40,9 @@ public class UnsupportedJedisException extends IllegalStateException {
     return "If Spring Data Redis uses Jedis, use Spring Boot 3.5 or later with the Jedis version"
         + " that it manages. Otherwise, declare the dependency redis.clients:jedis:"
         + needed
-        + " or later in the application's own pom.xml or build.gradle.";
+        + " or later in the application's own pom.xml or build.gradle. If a dependency needs"
+        + " the older Jedis, remove Jedis Failover from this application, and connect through a"
+        + " Sentinel port or a proxy (see other-clients.md#older-jedis in the manual).";
   }
 
   /**
@@ -64,7 +66,7 @@ public class UnsupportedJedisException extends IllegalStateException {
   /**
    * What to write, and where.
    *
-   * @return one sentence
+   * @return the text
    */
   public String remedy() {
     return remedy(needed);

@@ -22,7 +22,9 @@ final class UnsupportedJedisFailureAnalyzer
             + "\n\nIf the application builds its own client and Spring Data does not use Jedis, you"
             + " can instead declare this dependency in the application's own pom.xml or"
             + " build.gradle (with platform instead of enforcedPlatform):\n\n    redis.clients:jedis:"
-            + needed,
+            + needed
+            + "\n\nIf a dependency needs the older Jedis, see other-clients.md#older-jedis in the"
+            + " manual.",
         unsupported);
   }
 }
