@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
 import io.github.jedisfailover.internal.base.startup.RunningTime;
 import io.github.jedisfailover.internal.base.startup.StartingThreads;
@@ -26,6 +25,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
+import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class Startup {
   private final ResolvedConfig config;
   private final JedisClientConfig connections;
   private final TopologySource source;
-  private final TopologyHub hub;
+  private final TopologyView hub;
   private final DaemonThreads threads;
   private final RunningTime time;
   private final StartingThreads starting;
@@ -74,7 +74,7 @@ final class Startup {
       ResolvedConfig config,
       JedisClientConfig connections,
       TopologySource source,
-      TopologyHub hub,
+      TopologyView hub,
       DaemonThreads threads,
       MonotonicClock clock) {
     this.config = config;
@@ -266,6 +266,10 @@ final class Startup {
     String servers =
         diagnosis.message(config.startTimeout().toMillis())
             + (diagnosis.hasUsableNode() ? obstacles(diagnosis) : "");
+    Optional<String> blocked = starting.blockedByBuilder();
+    if (blocked.isPresent() && !diagnosis.isPermanent()) {
+      return blocked.get() + " The start timed out: " + servers;
+    }
     if (diagnosis.isPermanent() || time.lostMillis() < Math.max(STARVED_MILLIS, time.millis())) {
       return servers;
     }

@@ -167,6 +167,13 @@ public final class DaemonThreads implements AutoCloseable {
         });
   }
 
+  /** Returns an unstarted thread without an owner, for work that closing must not wait for. */
+  public static Thread unowned(String role, Runnable work) {
+    Thread thread = new Thread(work, "ha-" + role);
+    thread.setDaemon(true);
+    return thread;
+  }
+
   /** Waits, as {@code Thread.sleep}. Returns {@code false} and keeps the flag if interrupted. */
   public static boolean pause(long millis) {
     try {

@@ -136,7 +136,7 @@ final class ConnectionSettings {
             (announced, dialled) ->
                 map.put(
                     hostAndPort(announced), hostAndPort(new Text(text.name(), dialled).address())));
-    draft.login.mapper = announced -> map.getOrDefault(announced, announced);
+    draft.login.mapper = new AddressMap(map);
   }
 
   private static HostAndPort hostAndPort(NodeAddress address) {

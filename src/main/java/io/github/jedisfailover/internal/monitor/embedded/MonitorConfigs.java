@@ -3,13 +3,16 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.WhenUncertain;
+import io.github.jedisfailover.internal.base.startup.StartCallbacks;
 import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisCredentials;
 
 /** Derives the core's settings and the connection settings from a {@link MonitorConfig}. */
 @NullMarked
@@ -44,13 +47,23 @@ public final class MonitorConfigs {
 
   /** The client's connection settings, with the monitor's credentials if it has its own. */
   public static JedisClientConfig login(FailoverConfig group, MonitorConfig config) {
-    if (config.credentials().isEmpty()) {
-      return group.clientConfig();
-    }
+    return config.credentials().map(own -> login(group, own)).orElse(group.clientConfig());
+  }
+
+  /** Works like {@link #login} on the building thread, which may block the monitor's provider. */
+  static JedisClientConfig loginAtStart(FailoverConfig group, MonitorConfig config) {
+    return config
+        .credentials()
+        .filter(own -> own.getClass().getNestHost() != MonitorConfig.class) // a fixed password
+        .map(own -> login(group, new StartCallbacks().adapt(own)))
+        .orElseGet(() -> login(group, config));
+  }
+
+  private static JedisClientConfig login(FailoverConfig group, Supplier<RedisCredentials> own) {
     return DefaultJedisClientConfig.builder()
         .from(group.clientConfig())
         .authXManager(null)
-        .credentialsProvider(config.credentials().get())
+        .credentialsProvider(own)
         .build();
   }
 }
