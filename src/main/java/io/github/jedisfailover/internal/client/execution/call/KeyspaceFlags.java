@@ -69,7 +69,7 @@ public final class KeyspaceFlags {
             "[{}] {} refuses to set notify-keyspace-events ({}), so subscribers may receive no keyspace events. Set it in the configuration of every node",
             client,
             master.address(),
-            e.getMessage());
+            Connections.reason(e));
       }
     }
   }
