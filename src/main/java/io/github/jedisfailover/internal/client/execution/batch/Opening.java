@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.client.execution.batch;
 import io.github.jedisfailover.internal.base.jedis.OpeningCommands;
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -26,7 +25,7 @@ public final class Opening {
 
   /** Returns a lender whose connections have run the commands. */
   public Lender after(Lender source) {
-    return commands.isEmpty() ? source : source.andThen(this::send);
+    return commands.isEmpty() ? source : source.andThen((node, lent) -> send(lent));
   }
 
   /** Returns the replies on the borrowed connection, including the server's errors. */
@@ -34,7 +33,7 @@ public final class Opening {
     return replies;
   }
 
-  private void send(NodePool node, NodeConnection connection) {
+  private void send(NodeConnection connection) {
     commands.forEach(connection::sendCommand);
     replies = connection.getMany(commands.size());
     for (Object reply : replies) {
