@@ -100,6 +100,8 @@ class PoolClosingIT {
       pool.close();
 
       await().until(subscription::isDone);
+      assertThatThrownBy(() -> subscriber.subscribe(new JedisPubSub() {}, "news"))
+          .hasMessageContaining("is closed");
       assertThat(worker.incr("n")).isOne();
     }
   }

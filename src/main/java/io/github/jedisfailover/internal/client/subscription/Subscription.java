@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
+import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
@@ -105,7 +106,9 @@ public final class Subscription extends Connection {
   /** Unlike a reconnection, the first connection has the deadline of a call. */
   private void start(BooleanSupplier unwanted) {
     started = true;
-    context.subscribers().add(cancellation);
+    if (!context.subscribers().add(cancellation)) {
+      throw RoutingExecutor.closedClient(context);
+    }
     countedAsCall(true);
     search.runUnless(unwanted, BORROW, intent(), turn, (node, rounds) -> connect(node));
     if (protocol != RedisProtocol.RESP3 && isTokenBasedAuthenticationEnabled()) {

@@ -10,19 +10,17 @@ public final class Subscribers {
   private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
   private volatile boolean ended;
 
-  /** Registers a subscription, or cancels it at once after {@link #endAll}. */
-  public void add(Runnable cancellation) {
+  /** Registers a subscription. Returns false after {@link #endAll}, when none may begin. */
+  public boolean add(Runnable cancellation) {
     cancellations.add(cancellation);
-    if (ended) {
-      cancellation.run();
-    }
+    return !ended;
   }
 
   public void remove(Runnable cancellation) {
     cancellations.remove(cancellation);
   }
 
-  /** Cancels the current subscriptions and all later ones. */
+  /** Cancels the current subscriptions. */
   public void endAll() {
     ended = true;
     cancellations.forEach(Runnable::run);

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.execution.batch.UnconfirmedWrites
 import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CursorSteps;
+import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -220,7 +221,9 @@ final class MasterLoan implements ClientCalls.Loan {
   @Override
   public void prepareSubscription() {
     context.keyspaceFlags().addAt(node, connection);
-    context.subscribers().add(endSubscription);
+    if (!context.subscribers().add(endSubscription)) {
+      throw RoutingExecutor.closedClient(context);
+    }
   }
 
   @Override
