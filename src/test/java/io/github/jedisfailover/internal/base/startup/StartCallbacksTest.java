@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testsupport.StaticInitializer;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -133,7 +135,8 @@ class StartCallbacksTest {
   }
 
   private static <T> CompletableFuture<T> elsewhere(Supplier<T> work) {
-    return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
+    return CompletableFuture.supplyAsync(work, task -> new Thread(task).start())
+        .orTimeout(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private final class WipingProvider implements RedisCredentialsProvider {
