@@ -7,6 +7,7 @@ import static io.github.jedisfailover.acceptance.cache.Caching.isHit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.FailoverView;
@@ -16,6 +17,7 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.CacheLimits;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
@@ -152,8 +154,10 @@ class CacheFaultsIT {
             catchThrowable(() -> fresh.get("k"));
             assertThat(client.getCache().getSize()).isZero();
           });
-      assertThat(Stage.holds(Duration.ofMillis(500), () -> !isHit(client, () -> client.get("k"))))
-          .isTrue();
+      // If a new connection has shown the demotion, no node may serve the read, and it throws.
+      Runnable read =
+          () -> catchThrowableOfType(ReplicaUnavailableException.class, () -> client.get("k"));
+      assertThat(Stage.holds(Duration.ofMillis(500), () -> !isHit(client, read))).isTrue();
     }
   }
 
