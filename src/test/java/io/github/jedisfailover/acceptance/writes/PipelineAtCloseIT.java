@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.testing.RedisNode;
@@ -200,8 +201,10 @@ class PipelineAtCloseIT {
 
   @Test
   void aConnectionThatTheClientHasAbortedIsLogged() throws Exception {
-    Open open = source(Way.POOL).get().increment(10);
-    clients.pop().close();
+    RedisFailoverClient client =
+        kept(RedisFailoverClient.builder().nodes(node.address()).settings(SETTINGS).build());
+    Open open = closing(client.asPool()::getResource, Jedis::pipelined).get().increment(10);
+    client.close();
     open.close();
     assertThat(log.with(WARNING)).hasSize(1);
   }
