@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -140,11 +141,22 @@ class StreamStateReadsIT {
     "session, false",
     "session, true",
     "pipeline, true",
-    "within, true",
-    "failingFast, true"
+    "within, true"
   })
   void aReplicaServesThemWhileTheMasterIsDown(String kind, boolean frozen) throws Exception {
+    assertServedByReplica(kind, frozen);
+  }
+
+  /** The probe of the master must end within the view's short timeout. */
+  @Test
+  @Tag("alone")
+  void aReplicaServesAViewThatFailsFast() throws Exception {
+    assertServedByReplica("failingFast", true);
+  }
+
+  private void assertServedByReplica(String kind, boolean frozen) throws Exception {
     try (RedisFailoverClient redis = client(Map.of())) {
+      FaultStage.awaitStrongReads(redis, stage.one, stage.two);
       UnifiedJedis reader =
           switch (kind) {
             case "session" -> redis.session();
@@ -181,6 +193,7 @@ class StreamStateReadsIT {
     AvoidingSource source = new AvoidingSource(stage.source);
     source.avoid(stage.one);
     try (RedisFailoverClient redis = stage.client(b -> b.source(source))) {
+      FaultStage.awaitStrongReads(redis, stage.two);
       stage.master.kill();
       stage.source.say(listed ? stage.master : null, stage.one, stage.two);
       for (int i = 0; i < 4; i++) {
