@@ -193,13 +193,14 @@ class JedisPoolFaultsIT {
 
     pool.close();
     pool.close();
-    assertThatThrownBy(() -> Waits.resultOf(popping)).hasCauseInstanceOf(JedisException.class);
     for (Future<Jedis> each : waiting) {
       assertThatThrownBy(() -> Waits.resultOf(each))
           .hasCauseInstanceOf(JedisException.class)
           .hasMessageContaining("Client 'closing' is closed");
     }
     assertThatThrownBy(pool::getResource).hasMessageContaining("closed");
+    stage.master.command("RPUSH", "list", "job");
+    assertThat(Waits.resultOf(popping)).isEqualTo(List.of("list", "job"));
     held.close();
     assertThat(pool.isClosed()).isTrue();
     assertThat(stage.source.closed).isTrue();
