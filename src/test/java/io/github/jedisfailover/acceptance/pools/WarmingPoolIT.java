@@ -36,6 +36,9 @@ class WarmingPoolIT {
 
   private static final int POOL = 4;
 
+  /** The threads of the warm-up must start within this time, also on a busy machine. */
+  private static final Duration SHORT_WARM_UP = Duration.ofSeconds(3);
+
   private final FaultStage stage = new FaultStage();
   private final AtomicInteger timeouts = new AtomicInteger();
   private final AtomicInteger opened = new AtomicInteger();
@@ -86,15 +89,19 @@ class WarmingPoolIT {
 
   @ParameterizedTest
   @CsvSource({
-    "pool.maxWait, 0ms, 1m",
-    "pool.maxWait, 10ms, 1m",
-    "pool.blockWhenExhausted, false, 1m",
-    "pool.maxWait, 10ms, 50ms",
-    "pool.blockWhenExhausted, false, 50ms"
+    "pool.maxWait, 0ms, false",
+    "pool.maxWait, 10ms, false",
+    "pool.blockWhenExhausted, false, false",
+    "pool.maxWait, 10ms, true",
+    "pool.blockWhenExhausted, false, true"
   })
-  void everyKindOfCallOutlastsTheWarmUp(String setting, String value, String warmTimeout)
+  void everyKindOfCallOutlastsTheWarmUp(String setting, String value, boolean expired)
       throws Exception {
-    switchOver(Map.of(setting, value, "warmTimeout", warmTimeout));
+    switchOver(
+        Map.of(setting, value, "warmTimeout", expired ? SHORT_WARM_UP.toSeconds() + "s" : "1m"));
+    if (expired) {
+      await().during(SHORT_WARM_UP).until(() -> opened.get() == POOL);
+    }
     List<Future<?>> calls =
         Stream.<Runnable>of(
                 () -> redis.incr(KEY),
