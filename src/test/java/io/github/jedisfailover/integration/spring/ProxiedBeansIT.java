@@ -61,6 +61,7 @@ import org.springframework.session.data.redis.config.annotation.web.http.RedisHt
 import org.springframework.web.context.request.RequestScope;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPool;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -218,6 +219,31 @@ class ProxiedBeansIT {
                         return listening.messages.get() > 0;
                       });
               await().ignoreExceptions().until(() -> "value".equals(reactiveGet(context)));
+            });
+  }
+
+  @Test
+  @SuppressWarnings("deprecation") // Jedis 8 has deprecated JedisPool.
+  void listenersContinueIfTheRefreshFirstClosesAPoolWithABorrower() {
+    application(ScopedClient.class, Listening.class)
+        .run(
+            context -> {
+              Listening listening = context.getBean(Listening.class);
+              JedisPool pool = context.getBean(RedisFailoverClient.class).asPool();
+              try (Jedis borrowed = pool.getResource()) {
+                pool.close();
+                await().until(() -> listening.failures.get() > 0);
+                assertThat(borrowed.ping()).isEqualTo("PONG");
+              }
+
+              scope.replace();
+
+              await()
+                  .until(
+                      () -> {
+                        group.master().command("PUBLISH", "news", "text");
+                        return listening.messages.get() > 0;
+                      });
             });
   }
 

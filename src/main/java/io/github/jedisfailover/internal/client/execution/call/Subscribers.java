@@ -20,6 +20,10 @@ public final class Subscribers {
     cancellations.remove(cancellation);
   }
 
+  public boolean haveEnded() {
+    return ended;
+  }
+
   /** Cancels the current subscriptions. */
   public void endAll() {
     ended = true;
