@@ -54,17 +54,21 @@ class FailingCallbacksIT {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("key", "1");
       stage.syncReplicas();
-      redis.get("key"); // After this read, the replicas are known to have caught up.
-      long before = stage.master.calls("get");
-      RuntimeException unreadable = new IllegalStateException("not the document we expected");
-      for (int i = 0; i < 50; i++) {
-        assertThatThrownBy(() -> redis.executeCommand(command(Command.GET, r -> fail(unreadable))))
-            .isSameAs(unreadable);
-        assertThat(redis.get("key")).isEqualTo("1");
-      }
-      assertThat(stage.master.calls("get") - before).isLessThan(5);
+      // The master also serves while a replica has not answered yet, or is slow.
+      await().pollInSameThread().until(() -> readsAtMasterBesideFailingDecoder(redis) < 5);
       assertThat(stage.source.hints).isEmpty();
     }
+  }
+
+  private long readsAtMasterBesideFailingDecoder(RedisFailoverClient redis) {
+    long before = stage.master.calls("get");
+    RuntimeException unreadable = new IllegalStateException("not the document we expected");
+    for (int i = 0; i < 50; i++) {
+      assertThatThrownBy(() -> redis.executeCommand(command(Command.GET, r -> fail(unreadable))))
+          .isSameAs(unreadable);
+      assertThat(redis.get("key")).isEqualTo("1");
+    }
+    return stage.master.calls("get") - before;
   }
 
   /** The exception simulates a reply decoder whose own call to another server fails. */

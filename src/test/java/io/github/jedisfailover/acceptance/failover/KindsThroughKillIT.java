@@ -97,6 +97,15 @@ class KindsThroughKillIT {
   @MethodSource("routes")
   void aCommandGoesWhereItsKindSays(
       String command, boolean atMaster, Consumer<RedisFailoverClient> call) {
+    if (atMaster) {
+      assertRoute(command, true, call);
+    } else { // The master also serves a strong read while a replica is slow.
+      await().pollInSameThread().untilAsserted(() -> assertRoute(command, false, call));
+    }
+  }
+
+  private static void assertRoute(
+      String command, boolean atMaster, Consumer<RedisFailoverClient> call) {
     RedisNode master = stage.group().master();
     stage.group().awaitReplicated();
     stage.client().get("n"); // tells how far the master is

@@ -147,7 +147,8 @@ class OffsetAccessIT {
     try (ElectionStage stage = new ElectionStage(2)) {
       RedisFailoverClient.Builder builder = withUsers(stage, "+@all");
       RedisNode gone = stage.group().replicas().get(0);
-      stage.awaitHealthy(stage.client());
+      // The default user could log in to the other server, and would make it a replica.
+      stage.awaitHealthy(stage.client(MONITOR));
       gone.kill();
       stage.servers().start(gone.address());
 
