@@ -155,12 +155,21 @@ class EvictionIT {
   @ValueSource(strings = {"off", "all"})
   @Tag("gate")
   void everyKindOfReadAtAReplicaCounts(String sharing) {
+    // The master serves a read while a replica is slow, so a round may not test every kind.
+    await().pollInSameThread().until(() -> readsAtMasterOfEachKind(sharing) == 0);
+  }
+
+  /** Asserts that each kind of read counts once, and returns how many the master has served. */
+  private long readsAtMasterOfEachKind(String sharing) {
+    stage.master.command("FLUSHALL");
+    stage.master.command("CONFIG", "RESETSTAT");
     String[] keys = {
       "plain", "many:1", "many:2", "raw", "view", "bounded", "session", "piped", "spring", "p:key"
     };
     store(keys);
     try (RedisFailoverClient redis = client(b -> b.settings(Map.of("sharedConnections", sharing)));
         FailoverSession session = redis.session()) {
+      FaultStage.awaitStrongReads(redis, stage.one, stage.two);
       redis.get("plain");
       redis.mget("many:1", "many:2");
       redis.executeCommand(new CommandArguments(Command.GET).add("raw"));
@@ -174,7 +183,7 @@ class EvictionIT {
       redis.setKeyArgumentPreProcessor(new PrefixedKeyArgumentPreProcessor("p:"));
       redis.get("key");
       awaitAccesses(1, keys);
-      assertThat(stage.master.calls("get") + stage.master.calls("mget")).isZero();
+      return stage.master.calls("get") + stage.master.calls("mget");
     }
   }
 

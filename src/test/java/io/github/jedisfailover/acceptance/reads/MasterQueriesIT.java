@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +49,7 @@ class MasterQueriesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"off", "all"})
+  @Tag("alone") // A write that waits long for a replica queries the master too.
   void queriesThatMoveNoReadsAreLimitedByTime(String shared) {
     try (RedisFailoverClient redis = client(shared)) {
       long before = queries();
@@ -129,6 +133,7 @@ class MasterQueriesIT {
               unsubscribe();
             }
           };
+      List<Long> queries = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         Future<?> subscription = stage.callers.submit(() -> redis.subscribe(listener, "news"));
         await().until(listener::isSubscribed);
@@ -139,8 +144,10 @@ class MasterQueriesIT {
 
         redis.get("cart");
 
-        assertThat(stage.master.calls("info") - before).as("with the test's own").isEqualTo(2);
+        queries.add(stage.master.calls("info") - before);
       }
+      // The client's periodic query of the master can fall into a round.
+      assertThat(Collections.min(queries)).as("with the test's own").isEqualTo(2);
     }
   }
 

@@ -82,6 +82,7 @@ class ReadingViewsIT {
       assertThat(served(redis.reading(ReadFrom.REPLICA))).containsExactly(0L, 5L, 5L);
       redis.reading(ReadFrom.MASTER).close();
       assertThat(redis.reading(ReadFrom.MASTER).set("k", "v")).isEqualTo("OK");
+      redis.reading(ReadFrom.MASTER).get("k"); // The write's last command was its offset query.
       assertThat(connections(master)).as("one pooled and one shared connection").isBetween(1L, 2L);
     }
   }
@@ -90,7 +91,7 @@ class ReadingViewsIT {
     return node.command("CLIENT", "LIST", "TYPE", "normal")
         .toString()
         .lines()
-        .filter(line -> line.contains(" cmd=get ") || line.contains(" cmd=set "))
+        .filter(line -> line.contains(" cmd=get "))
         .count();
   }
 

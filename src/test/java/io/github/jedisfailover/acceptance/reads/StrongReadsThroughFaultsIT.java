@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -203,6 +204,7 @@ class StrongReadsThroughFaultsIT {
   }
 
   @Test
+  @Tag("alone") // On a busy machine, every node is as slow as this one.
   void aSlowReplicaIsNeitherReadNorAwaited() {
     RedisFailoverClient reader = stage.reader();
 
