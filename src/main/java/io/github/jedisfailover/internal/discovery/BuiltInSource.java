@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery;
 
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.replication.Acknowledgers;
+import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
@@ -25,6 +26,11 @@ public interface BuiltInSource extends TopologySource {
    * calls continue until it is closed.
    */
   default void withdraw() {}
+
+  /** Returns the monitors' announcements of switchovers. Thread-safe, and does no I/O. */
+  default SwitchoverNotice switchoverNotice() {
+    return SwitchoverNotice.NONE;
+  }
 
   /** Describes the source's threads that keep failing. */
   default List<String> threadProblems() {

@@ -56,6 +56,7 @@ final class ActionRouter implements ActionSink {
       }
     } else if (action instanceof CoreAction.RunScript
         || action instanceof CoreAction.Crash
+        || action instanceof CoreAction.AnnounceSwitchover
         || action instanceof CoreAction.Discarded
         || action instanceof CoreAction.CalledDown
         || action instanceof CoreAction.Resolve

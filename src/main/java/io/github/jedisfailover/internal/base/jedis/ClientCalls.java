@@ -35,6 +35,9 @@ public interface ClientCalls {
     List<@Nullable Object> run(List<CommandArguments> commands);
   }
 
+  /** Lets commands for a bound connection wait if an announced switchover would spoil them. */
+  default void awaitSwitchover(List<CommandArguments> commands) {}
+
   /**
    * Borrows a connection to the master.
    *

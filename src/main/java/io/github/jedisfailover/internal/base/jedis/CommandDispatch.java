@@ -41,6 +41,7 @@ final class CommandDispatch {
         && !connection.holdsConnection()) {
       return calls.command(command, abort);
     }
+    awaitSwitchover(List.of(command.getArguments()));
     return connection.use(loan -> loan.command(command));
   }
 
@@ -57,10 +58,18 @@ final class CommandDispatch {
     if (bound == null && commands.stream().allMatch(this::needsNoState)) {
       return withoutSettings(commands, continues);
     }
+    awaitSwitchover(commands);
     try {
       return bind().batch(commands);
     } finally {
       releaseIfFree();
+    }
+  }
+
+  /** An open transaction must instead finish before the switchover. */
+  private void awaitSwitchover(List<CommandArguments> commands) {
+    if (!isWatching() && !isQueueing()) {
+      calls.awaitSwitchover(commands);
     }
   }
 
@@ -99,9 +108,11 @@ final class CommandDispatch {
       if (open != null) {
         return open.exec(commands);
       }
-      return commit == null || bound != null || hasEffects
-          ? new BoundTransaction(bind()).exec(commands)
-          : commit.run(commands);
+      if (commit != null && bound == null && !hasEffects) {
+        return commit.run(commands);
+      }
+      awaitSwitchover(commands);
+      return new BoundTransaction(bind()).exec(commands);
     } catch (JedisDataException e) {
       return e;
     } finally {

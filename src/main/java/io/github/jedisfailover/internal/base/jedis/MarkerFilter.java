@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class MarkerFilter {
+  /** The channel of the client's own messages. */
+  public static final String CHANNEL = "jedis-failover";
+
+  /** Begins the message at which a subscription changes to the new master. */
+  public static final String SPLICE = "subscription-moves-";
+
+  private static final byte[] OWN_CHANNEL = bytes(CHANNEL);
+  private static final byte[] SPLICE_STEM = bytes(SPLICE);
   private static final byte[] STEM = bytes("jedis-failover-sent-");
   private static final int DIGITS = 16;
   private static final byte[] KEYSPACE = bytes("__keyspace@");
@@ -72,13 +80,17 @@ public final class MarkerFilter {
   }
 
   /**
-   * Returns whether a message is a marker's event that the subscription has not asked for by name.
+   * Returns whether a message is a marker's event that the subscription has not asked for by name,
+   * or belongs to the move of a subscription.
    *
    * @param pattern is null if the subscription names the channel itself
    */
   public static boolean hidesEvent(byte[] channel, byte[] body, byte @Nullable [] pattern) {
     if (hasAt(channel, 0, KEYEVENT)) {
       return isMarker(body);
+    }
+    if (Arrays.equals(channel, OWN_CHANNEL)) {
+      return hasAt(body, 0, SPLICE_STEM);
     }
     return pattern != null
         && hasAt(channel, 0, KEYSPACE)

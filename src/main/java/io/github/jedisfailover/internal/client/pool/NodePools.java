@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
@@ -148,6 +149,11 @@ public final class NodePools implements AutoCloseable {
   /** Sets a check of each new connection to a master. Call it before the first snapshot. */
   public void checkMastersWith(Consumer<Connection> check) {
     gate.checkWith(check);
+  }
+
+  /** Keeps retired pools open for longer while a switchover lets their subscriptions move. */
+  public void extendGraceWhile(BooleanSupplier switchover) {
+    retired.extendGraceWhile(switchover);
   }
 
   /** Whether nobody connects to the master until there is news of its process. */

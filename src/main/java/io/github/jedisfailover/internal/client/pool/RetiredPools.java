@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -24,6 +25,9 @@ final class RetiredPools {
    */
   private static final long LAST_ANSWERS_NANOS = 500_000_000L;
 
+  /** After an announced switchover, the monitors disconnect the clients after this time anyway. */
+  private static final long SWITCHOVER_NANOS = 1_000_000_000L;
+
   private static final long LOOK_MILLIS = 10;
 
   private final String client;
@@ -32,6 +36,7 @@ final class RetiredPools {
   // Bounded by the pools of the snapshots that are accepted while one pool is being cut.
   private final BlockingQueue<NodePool> retiring = new LinkedBlockingQueue<>();
   private final List<NodePool> leaving = new ArrayList<>(); // It outlasts a restart of the thread.
+  private volatile BooleanSupplier switchover = () -> false;
   private volatile boolean closed;
 
   /**
@@ -50,8 +55,13 @@ final class RetiredPools {
    * @param answers whether calls under way have a chance to be answered
    */
   void add(NodePool pool, boolean answers) {
-    pool.retirement().begin(clock.nanos(), answers ? LAST_ANSWERS_NANOS : 0);
+    long grace = switchover.getAsBoolean() ? SWITCHOVER_NANOS : LAST_ANSWERS_NANOS;
+    pool.retirement().begin(clock.nanos(), answers ? grace : 0);
     retiring.add(pool);
+  }
+
+  void extendGraceWhile(BooleanSupplier condition) {
+    switchover = condition;
   }
 
   /** Until {@link #close}; on a thread of its own. */

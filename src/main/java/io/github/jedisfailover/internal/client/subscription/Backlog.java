@@ -19,44 +19,85 @@ final class Backlog {
   /** An estimate of a link's stream and TLS buffers. It bounds the number of links. */
   private static final int LINK_BYTES = 128 << 10;
 
-  private final Queue<PubSubLink> links = new ArrayDeque<>();
+  private final Queue<Input> inputs = new ArrayDeque<>();
+  private boolean complete = true;
 
-  /** Appends a link that has been cut, unless its input would exceed the limit. */
+  /** The events of one connection. */
+  interface Input {
+    /** Returns the next message or confirmation without blocking, or null at the end. */
+    @Nullable Object next();
+
+    long bytes();
+  }
+
+  /** Appends a link that has been cut. A gap follows its input. */
   void add(PubSubLink link) {
-    if (links.stream().mapToInt(Backlog::size).sum() + size(link) <= MAX_BYTES) {
-      links.add(link);
-    }
-  }
-
-  private static int size(PubSubLink link) {
-    return LINK_BYTES + link.unreadBytes();
-  }
-
-  boolean isEmpty() {
-    return links.isEmpty();
-  }
-
-  void clear() {
-    links.clear();
+    add(new Unread(link), false);
   }
 
   /**
-   * Returns the next message or confirmation without blocking, or null at the end. Other replies
-   * are skipped: {@link Conversation} answers each open PING, and repeats a rejected subscription.
+   * Appends an input, unless it would exceed the limit.
+   *
+   * @param gapless whether no message is missing next to it
    */
+  void add(Input input, boolean gapless) {
+    complete |= inputs.isEmpty();
+    boolean fits = inputs.stream().mapToLong(Input::bytes).sum() + input.bytes() <= MAX_BYTES;
+    if (fits) {
+      inputs.add(input);
+    }
+    complete &= fits && gapless;
+  }
+
+  boolean isEmpty() {
+    return inputs.isEmpty();
+  }
+
+  /** Returns whether the listener misses no message before the current connection. */
+  boolean isComplete() {
+    return complete;
+  }
+
+  void clear() {
+    inputs.clear();
+  }
+
+  /** Returns the next message or confirmation without blocking, or null at the end. */
   @Nullable Object next() {
-    while (!links.isEmpty()) {
-      try {
-        Object reply = links.element().read();
-        if (PubSubReplies.isEvent(reply)) {
-          return reply;
-        }
-      } catch (JedisConnectionException e) {
-        links.remove(); // Its input has ended, possibly within a message.
-      } catch (JedisDataException e) {
-        log.debug("Skipped an error reply of a closed subscription connection", e);
+    while (!inputs.isEmpty()) {
+      Object event = inputs.element().next();
+      if (event != null) {
+        return event;
       }
+      inputs.remove();
     }
     return null;
+  }
+
+  /**
+   * Skips other replies: {@link Conversation} answers each open PING, and repeats a rejected
+   * subscription.
+   */
+  private record Unread(PubSubLink link) implements Input {
+    @Override
+    public @Nullable Object next() {
+      while (true) {
+        try {
+          Object reply = link.read();
+          if (PubSubReplies.isEvent(reply)) {
+            return reply;
+          }
+        } catch (JedisConnectionException e) {
+          return null; // Its input has ended, possibly within a message.
+        } catch (JedisDataException e) {
+          log.debug("Skipped an error reply of a closed subscription connection", e);
+        }
+      }
+    }
+
+    @Override
+    public long bytes() {
+      return LINK_BYTES + link.unreadBytes();
+    }
   }
 }

@@ -137,6 +137,10 @@ final class Channels {
     owed.disconnected();
   }
 
+  boolean wants(Channel channel) {
+    return wanted.contains(channel);
+  }
+
   boolean wantsNothing() {
     return wanted.isEmpty();
   }

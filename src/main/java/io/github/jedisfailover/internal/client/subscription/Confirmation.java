@@ -37,6 +37,10 @@ record Confirmation(Channel channel, boolean subscribes) {
     return null;
   }
 
+  boolean isReply(Object reply) {
+    return equals(of(reply));
+  }
+
   /** Returns the form in which a server sends it. */
   List<@Nullable Object> toReply(long count) {
     String word = word(subscribes ? channel.kind().begin : channel.kind().end);

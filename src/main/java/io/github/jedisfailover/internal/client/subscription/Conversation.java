@@ -8,13 +8,14 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * What a listener said and was told, over all its connections, and the connection that it has now.
- * Thread-safe: one thread reads, any thread may send. The lock is held while something is sent and
- * never while somebody reads.
+ * Thread-safe: one thread reads, any thread may send. The lock is held while something is sent, and
+ * while a {@link Splice} begins. No other read holds it.
  */
 final class Conversation {
   private static final Log log = Log.of(Conversation.class);
@@ -106,6 +107,28 @@ final class Conversation {
     } catch (JedisConnectionException e) {
       log.debug("a subscription was interrupted again", e); // its reader finds that out too
     } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Continues on a connection that the splice prepares. The listener's other threads must wait,
+   * because the mark's channel would change the counts in their confirmations.
+   */
+  void continueOn(PubSubLink made, Splice splice, Connection master) {
+    lock.lock();
+    try {
+      if (channels.wants(Splice.CHANNEL)) {
+        throw new JedisConnectionException("the listener subscribes to " + Splice.CHANNEL.name());
+      }
+      channels.renewal().forEach(made::send);
+      splice.begin(made, master, channels::told);
+      link = made;
+      protocol = made.protocol();
+    } finally {
+      if (link == null) {
+        channels.interrupted();
+      }
       lock.unlock();
     }
   }

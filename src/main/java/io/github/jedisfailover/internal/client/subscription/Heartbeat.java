@@ -83,6 +83,11 @@ final class Heartbeat {
   void ping(PubSubLink link, long now) {
     asked = true;
     askedAt = now;
+    wake(link);
+  }
+
+  /** Makes the reader receive a reply. Any thread may call it. */
+  static void wake(PubSubLink link) {
     link.send(new CommandArguments(Protocol.Command.PING).add(WORD));
   }
 

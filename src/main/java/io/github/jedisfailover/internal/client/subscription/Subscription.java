@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
+import io.github.jedisfailover.internal.client.execution.call.Subscribers;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
@@ -17,8 +18,10 @@ import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
@@ -35,7 +38,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * <p>The listener's own loop goes on through all of them. It reads in one thread; any thread may
  * send.
  */
-public final class Subscription extends Connection {
+public final class Subscription extends Connection implements Subscribers.Movable {
   private static final Log log = Log.of(Subscription.class);
   private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
   private static final int SHORTEST_SILENCE_MILLIS = 1_000;
@@ -48,7 +51,6 @@ public final class Subscription extends Connection {
   private final Object listener;
   private final boolean byReadFrom;
   private final BreakWatch breaks;
-  private final Runnable cancellation = this::cancel;
   private final int turn =
       System.identityHashCode(this); // so that subscriptions share the replicas
   private final Heartbeat heartbeat = new Heartbeat();
@@ -57,9 +59,9 @@ public final class Subscription extends Connection {
   private volatile boolean moves;
   private volatile boolean started;
   private volatile boolean cancelled;
+  private volatile Lane lane;
   // Of the reading thread:
   private final Backlog backlog = new Backlog();
-  private Lane lane;
   private TopologySnapshot.Version tried;
   private int attempts; // in vain, one after the other
   private long retryAt;
@@ -106,7 +108,7 @@ public final class Subscription extends Connection {
   /** Unlike a reconnection, the first connection has the deadline of a call. */
   private void start(BooleanSupplier unwanted) {
     started = true;
-    if (!context.subscribers().add(cancellation)) {
+    if (!context.subscribers().add(this)) {
       throw RoutingExecutor.closedClient(context);
     }
     countedAsCall(true);
@@ -117,31 +119,88 @@ public final class Subscription extends Connection {
     }
   }
 
-  private void use(Lane node, PubSubLink made) {
+  private void use(Lane node, PubSubLink made, Runnable renewal) {
     int silence =
         Math.max(SHORTEST_SILENCE_MILLIS, context.config().clientConfig().getSocketTimeoutMillis());
     try {
       made.open(silence, () -> onSilence(node, made));
-    } catch (JedisConnectionException e) {
+      heartbeat.reset(context.clock().nanos());
+      lane = node;
+      protocol = made.protocol();
+      renewal.run();
+    } catch (JedisException e) {
       made.close();
       throw e;
     }
-    heartbeat.reset(context.clock().nanos());
     countedAsCall(true);
-    lane = node;
-    protocol = made.protocol();
-    conversation.continueOn(made);
     if (cancelled) {
       made.cut();
     }
   }
 
   /** Ends the subscription as closing the client does, without a server. Any thread may call it. */
+  @Override
   public void cancel() {
     cancelled = true;
     PubSubLink link = conversation.link();
     if (link != null) {
       link.cut();
+    }
+  }
+
+  @Override
+  public void wake() {
+    PubSubLink link = conversation.link();
+    try {
+      if (link != null && mustMove()) {
+        Heartbeat.wake(link);
+      }
+    } catch (JedisConnectionException e) {
+      log.debug("[{}] Cannot wake a subscription", context.config().clientName(), e);
+    }
+  }
+
+  private boolean isSwitchover() {
+    return context.switchovers().get().recent() != null;
+  }
+
+  private boolean mustMove() {
+    return lane.pool().isRetired() && isSwitchover() && !isOver();
+  }
+
+  private void move(PubSubLink former) {
+    gapSince = interrupted ? gapSince : heartbeat.completeUntil();
+    boolean listening = conversation.interrupted();
+    new Move(context, conversation, new NextNode(), former).run(backlog);
+    interrupted |= listening && !backlog.isComplete();
+    countedAsCall(conversation.link() != null);
+  }
+
+  private final class NextNode implements Move.Target {
+    @Override
+    public <T> Optional<T> find(BooleanSupplier late, boolean master, Function<Lane, T> step) {
+      CommandIntent where = master ? CommandIntent.MASTER_ONLY : intent();
+      return search.runUnless(
+          () -> isOver() || late.getAsBoolean(),
+          BORROW,
+          where,
+          turn,
+          (node, rounds) -> step.apply(node));
+    }
+
+    @Override
+    public PubSubLink borrow(Lane node) {
+      return Subscription.this.borrow(node);
+    }
+
+    @Override
+    public void use(Lane node, PubSubLink link, Runnable renewal) {
+      Subscription.this.use(node, link, renewal);
+    }
+
+    @Override
+    public boolean needsMasterEvents() {
+      return hearsMaster;
     }
   }
 
@@ -154,10 +213,13 @@ public final class Subscription extends Connection {
    * no other node receives them earlier. While a replica stalls, the other nodes do.
    */
   private void onSilence(Lane node, PubSubLink link) {
+    if (!link.equals(conversation.link())) {
+      throw new JedisConnectionException("the mark has not arrived"); // A splice reads it.
+    }
     boolean master = node.pool().role() == NodeRole.MASTER;
     heartbeat.silence(
         link,
-        master ? !node.pool().isRetired() : isRouted(node),
+        isSwitchover() || (master ? !node.pool().isRetired() : isRouted(node)),
         master && !conversation.wantsNothing(),
         context.clock().nanos(),
         since -> answersElsewhere(node, since));
@@ -199,6 +261,10 @@ public final class Subscription extends Connection {
         backlog.add(link);
         continue;
       }
+      if (link != null && mustMove() && !conversation.wantsNothing()) {
+        move(link);
+        continue;
+      }
       Object reply = backlog.isEmpty() ? next(link) : nextOfBacklog(link != null);
       if (reply != null) {
         return reply;
@@ -222,7 +288,8 @@ public final class Subscription extends Connection {
     if (reply == null) {
       return null;
     }
-    interrupted = true; // Even the listener's first confirmation may be in the backlog.
+    interrupted |=
+        !backlog.isComplete(); // Even the listener's first confirmation may be in the backlog.
     context.following().messageReceived();
     return conversation.heardFromBacklog(reply);
   }
@@ -354,13 +421,17 @@ public final class Subscription extends Connection {
   }
 
   private Lane connect(Lane node) {
-    PubSubLink made = node.pool().borrowForPubSub(connection -> prepare(node, connection));
+    PubSubLink made = borrow(node);
     if (breaks.isUnexplained()) {
       made.close();
     } else {
-      use(node, made);
+      use(node, made, () -> conversation.continueOn(made));
     }
     return node;
+  }
+
+  private PubSubLink borrow(Lane node) {
+    return node.pool().borrowForPubSub(connection -> prepare(node, connection));
   }
 
   private void prepare(Lane node, NodeConnection connection) {
@@ -396,9 +467,9 @@ public final class Subscription extends Connection {
       start(() -> false); // The server rejects the command.
     }
     PubSubLink before = conversation.link();
-    if (byReadFrom && !hearsMaster && MasterOnlyChannels.isAskedFor(command)) {
+    if (!hearsMaster && MasterOnlyChannels.isAskedFor(command)) {
       hearsMaster = true;
-      if (before != null) {
+      if (byReadFrom && before != null) {
         moves = true;
         before.cut(); // the reader goes on at the master, with all that is wanted
       }
@@ -429,7 +500,7 @@ public final class Subscription extends Connection {
   @Override
   public void close() {
     backlog.clear(); // The listener keeps its reference to this connection.
-    context.subscribers().remove(cancellation);
+    context.subscribers().remove(this);
     conversation.end();
     countedAsCall(false);
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
@@ -67,6 +68,11 @@ public final class EmbeddedSource implements SwitchoverSource {
     }
     runtime.watch(group, settings);
     unsubscribe.set(runtime.subscribe(group.masterName(), lease.before(sink)));
+  }
+
+  @Override
+  public SwitchoverNotice switchoverNotice() {
+    return runtime.switchoverNotice(group.masterName());
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
@@ -52,6 +53,7 @@ public final class ObserverSource implements SwitchoverSource {
   private final ObserverOpinions opinions;
   private final VoterLease lease;
   private final RemoteMonitors monitors;
+  private final SwitchoverNotice notice;
   private final List<VoterEvents> events = new ArrayList<>();
 
   public ObserverSource(FailoverConfig group, Voters asked, MonotonicClock clock) {
@@ -71,9 +73,10 @@ public final class ObserverSource implements SwitchoverSource {
     ElectionWatch elections =
         new ElectionWatch(
             pursuit, succession, voters, access, group.clientConfig(), threads, clock);
+    notice = new SwitchoverNotice(clock);
     VoterChoice seats = new VoterChoice(voters);
     for (int i = 0; i < Math.min(SUBSCRIPTIONS, voters.size()); i++) {
-      events.add(new VoterEvents(access, seats, clock, elections));
+      events.add(new VoterEvents(access, seats, clock, elections, notice));
     }
     lease = new VoterLease(group.clientName(), access.leaseVoters(voters), clock);
     rounds = new ObserverRounds(group, voters.size(), polls, events, pursuit, agenda, clock);
@@ -127,6 +130,11 @@ public final class ObserverSource implements SwitchoverSource {
   @Override
   public RemoteMonitors monitors() {
     return monitors;
+  }
+
+  @Override
+  public SwitchoverNotice switchoverNotice() {
+    return notice;
   }
 
   @Override

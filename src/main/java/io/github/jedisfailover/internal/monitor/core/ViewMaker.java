@@ -62,7 +62,7 @@ final class ViewMaker {
         SnapshotRule.usableProcess(s, g),
         g.master().link.up(),
         g.record(),
-        g.failingOver() ? g.failover().phase().wireName : null,
+        failoverState(g),
         redis(g.master()),
         g.configEpoch(),
         g.settings,
@@ -169,6 +169,13 @@ final class ViewMaker {
         n.info() == null ? "" : n.info().raw());
   }
 
+  private String failoverState(Group g) {
+    if (g.failingOver()) {
+      return g.failover().phase().wireName;
+    }
+    return g.isSwitchoverAnnounced(now) ? Group.Phase.WAIT_START.wireName : null;
+  }
+
   private String masterFlags(Group g) {
     List<String> flags = new ArrayList<>();
     // held: some clients look at nothing but this flag
@@ -176,7 +183,7 @@ final class ViewMaker {
     add(flags, g.term().isObjectivelyDown(), "o_down");
     flags.add("master");
     add(flags, disconnected(g.master()), "disconnected");
-    add(flags, g.failingOver(), "failover_in_progress");
+    add(flags, failoverState(g) != null, "failover_in_progress");
     add(flags, g.failover().isForced(), "force_failover");
     add(flags, g.master().link.script.killSent(), "script_kill_sent");
     add(flags, g.master().process().isRebooting(), "master_reboot");

@@ -276,6 +276,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   public void carryOut(CoreAction action) {
     if (action instanceof CoreAction.UseSettings use) {
       masters.put(use.settings().name(), use.settings());
+    } else if (action instanceof CoreAction.AnnounceSwitchover announcement) {
+      groups.announce(announcement);
     } else {
       reports.measure(action, monitor::measured);
     }

@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice;
 import io.github.jedisfailover.internal.base.text.AvoidReason;
 import io.github.jedisfailover.internal.base.text.LoginSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -26,11 +28,14 @@ final class WatchedGroups implements AutoCloseable {
   private final Map<String, SeedNames> seeds = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
-  private record Group(FailoverConfig config, LoginSource login, TopologyFeed feed) {}
+  private record Group(
+      FailoverConfig config, LoginSource login, TopologyFeed feed, SwitchoverNotice notice) {}
 
   /** Returns {@code false} if the name is taken: the first group with it counts. */
   boolean add(FailoverConfig group, LoginSource login) {
-    return groups.putIfAbsent(group.masterName(), new Group(group, login, new TopologyFeed()))
+    SwitchoverNotice notice = new SwitchoverNotice(MonotonicClock.SYSTEM);
+    return groups.putIfAbsent(
+            group.masterName(), new Group(group, login, new TopologyFeed(), notice))
         == null;
   }
 
@@ -89,6 +94,18 @@ final class WatchedGroups implements AutoCloseable {
     if (group != null) {
       group.feed().publish(action.snapshot(), action.process(), action.trouble(), action.avoided());
     }
+  }
+
+  void announce(CoreAction.AnnounceSwitchover action) {
+    Group group = groups.get(action.masterName());
+    if (group != null) {
+      group.notice().announce(action.configEpoch());
+    }
+  }
+
+  SwitchoverNotice switchoverNotice(String masterName) {
+    Group group = groups.get(masterName);
+    return group == null ? SwitchoverNotice.NONE : group.notice();
   }
 
   /** Which process of the newest snapshot's master may be used. */

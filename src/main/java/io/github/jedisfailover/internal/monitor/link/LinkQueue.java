@@ -78,7 +78,8 @@ final class LinkQueue {
 
   static Kind kind(CoreAction action) {
     if (action instanceof CoreAction.SayHello hello) {
-      return new Kind(CoreAction.SayHello.class, hello.hello().masterName());
+      String purpose = hello.hello().announcesSwitchover() ? " switchover" : "";
+      return new Kind(CoreAction.SayHello.class, hello.hello().masterName() + purpose);
     }
     if (action instanceof CoreAction.AskPeer ask) {
       return new Kind(CoreAction.AskPeer.class, ask.masterName());

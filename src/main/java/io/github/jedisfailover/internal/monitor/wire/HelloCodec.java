@@ -13,19 +13,23 @@ public final class HelloCodec {
 
   private static final int MAX_LENGTH = 2048;
 
+  /** Redis Sentinel and earlier releases ignore a message with this ninth field. */
+  private static final String SWITCHOVER = ",switchover";
+
   private HelloCodec() {}
 
   public static String encode(Hello hello) {
     return String.join(
-        ",",
-        hello.sender().host(),
-        Integer.toString(hello.sender().port()),
-        hello.senderId(),
-        Long.toString(hello.currentEpoch()),
-        hello.masterName(),
-        hello.master().host(),
-        Integer.toString(hello.master().port()),
-        Long.toString(hello.configEpoch()));
+            ",",
+            hello.sender().host(),
+            Integer.toString(hello.sender().port()),
+            hello.senderId(),
+            Long.toString(hello.currentEpoch()),
+            hello.masterName(),
+            hello.master().host(),
+            Integer.toString(hello.master().port()),
+            Long.toString(hello.configEpoch()))
+        + (hello.announcesSwitchover() ? SWITCHOVER : "");
   }
 
   /** Whether the sender field is this ID. Much cheaper than {@link #decode}; validates nothing. */
@@ -42,7 +46,8 @@ public final class HelloCodec {
       return Optional.empty();
     }
     String[] field = text.split(",", -1);
-    if (field.length != 8) {
+    boolean announces = field.length == 9 && text.endsWith(SWITCHOVER);
+    if (field.length != 8 && !announces) {
       return Optional.empty();
     }
     Optional<NodeAddress> sender = Parsed.address(field[0], field[1]);
@@ -66,6 +71,7 @@ public final class HelloCodec {
             currentEpoch.getAsLong(),
             field[4],
             master.get(),
-            configEpoch.getAsLong()));
+            configEpoch.getAsLong(),
+            announces));
   }
 }

@@ -91,6 +91,7 @@ class CopiesRecordTest {
   void thePreviousMasterHasAllAcknowledgedWritesRightAfterASwitchover() {
     start();
     g.script.give(new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_1))));
+    g.script.passNotice();
     g.receiveVote(1);
     g.run(200);
     g.script.reportMaster.add(REPLICA_1);

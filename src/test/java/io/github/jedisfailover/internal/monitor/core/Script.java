@@ -291,6 +291,14 @@ public final class Script {
         .orElseThrow();
   }
 
+  /** Runs until the notice of an announced switchover has elapsed, if there is one. */
+  public void passNotice() {
+    while (master().instance().flags().contains("failover_in_progress")
+        && !master().instance().flags().contains("force_failover")) {
+      run(SentinelCore.TICK_MILLIS);
+    }
+  }
+
   public List<String> payloads(String event) {
     return all(CoreAction.Report.class).stream()
         .filter(r -> r.name().equals(event))

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
+import io.github.jedisfailover.internal.base.jedis.MarkerFilter;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.routing.retry.ReplyEffect;
 import java.util.List;
@@ -38,7 +39,7 @@ final class MarkerCommands {
 
   /** This marker needs the permission for its channel. */
   private static final CommandArguments PUBLISH =
-      new CommandArguments(Command.PUBLISH).add("jedis-failover").add("");
+      new CommandArguments(Command.PUBLISH).add(MarkerFilter.CHANNEL).add("");
 
   private final List<CommandArguments> preferred;
   private final AtomicInteger denied = new AtomicInteger(); // One bit for each marker.

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CursorSteps;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
+import io.github.jedisfailover.internal.client.execution.call.Subscribers;
 import io.github.jedisfailover.internal.client.execution.marking.WriteProtection;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -47,7 +48,7 @@ final class MasterLoan implements ClientCalls.Loan {
   private final NodeConnection connection;
   private final NodePool node;
   private final BoundObjects.Registration registration;
-  private final Runnable endSubscription;
+  private final Subscribers.Subscriber endSubscription;
 
   private MasterLoan(ConnectionCalls calls, Object holder, CallAbort abort, NodeConnection lent) {
     this.calls = calls;

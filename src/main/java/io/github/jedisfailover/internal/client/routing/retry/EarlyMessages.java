@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.routing.retry;
 
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Locale;
@@ -15,12 +17,18 @@ import redis.clients.jedis.args.Rawable;
  * message and then refuses the write, so a retry would deliver it twice. Pure.
  */
 @NullMarked
-final class EarlyMessages {
+public final class EarlyMessages {
   private static final String PUBLISH = "publish";
 
   private static final Pattern CALL = Pattern.compile("call\\s*\\(");
 
   private EarlyMessages() {}
+
+  /** Returns whether a demoted master could deliver a message of this command. */
+  public static boolean mayBeSentBy(CommandArguments command) {
+    return CommandTraits.has(command, Trait.PUBLISHES)
+        || CommandTraits.has(command, Trait.SCRIPT) && !isScriptWithoutMessages(command);
+  }
 
   /** Returns {@code false} for a script whose text is not in the command. */
   static boolean arePossibleIn(CommandArguments script) {

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
+import io.github.jedisfailover.internal.monitor.wire.Epochs;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What one voter announces, in Sentinel's words; pure.
@@ -12,8 +15,10 @@ import java.util.Optional;
  * @param group name of the master group
  * @param promoted the new master, if it is about one
  * @param trouble whether it is about the master's health, which a failover may follow
+ * @param switchover the configuration epoch of a master whose switchover is announced
  */
-public record VoterEvent(String group, Optional<NodeAddress> promoted, boolean trouble) {
+public record VoterEvent(
+    String group, Optional<NodeAddress> promoted, boolean trouble, OptionalLong switchover) {
   static final String SWITCHED = "+switch-master";
   static final String PROMOTED = "+promoted-slave";
 
@@ -27,7 +32,8 @@ public record VoterEvent(String group, Optional<NodeAddress> promoted, boolean t
           "-sdown",
           "+slave",
           "+convert-to-slave",
-          "+slave-reconf-done");
+          "+slave-reconf-done",
+          ProtocolText.SWITCHOVER_EVENT);
 
   /** The channels that matter to one who looks for the master and its replicas. */
   static String[] channels() {
@@ -39,13 +45,19 @@ public record VoterEvent(String group, Optional<NodeAddress> promoted, boolean t
     List<String> words = Arrays.asList(payload.split(" "));
     if (channel.equals(SWITCHED)) {
       return words.size() == 5
-          ? Optional.of(new VoterEvent(words.get(0), address(words, 3), false))
+          ? Optional.of(
+              new VoterEvent(words.get(0), address(words, 3), false, OptionalLong.empty()))
           : Optional.empty();
+    }
+    if (channel.equals(ProtocolText.SWITCHOVER_EVENT)) {
+      OptionalLong epoch = Epochs.epoch(words.get(words.size() - 1));
+      return group(words).map(group -> new VoterEvent(group, Optional.empty(), false, epoch));
     }
     Optional<NodeAddress> promoted =
         channel.equals(PROMOTED) ? address(words, 2) : Optional.empty();
     boolean trouble = words.get(0).equals("master");
-    return group(words).map(group -> new VoterEvent(group, promoted, trouble));
+    return group(words)
+        .map(group -> new VoterEvent(group, promoted, trouble, OptionalLong.empty()));
   }
 
   /** {@code master NAME ...}, or {@code slave NAME IP PORT @ GROUP ...}. */

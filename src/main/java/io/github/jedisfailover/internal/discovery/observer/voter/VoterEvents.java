@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.observer.voter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice;
 import io.github.jedisfailover.topology.NodeAddress;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -23,6 +24,7 @@ public final class VoterEvents implements Runnable {
   private final VoterChoice seats;
   private final MonotonicClock clock;
   private final Watcher watcher;
+  private final SwitchoverNotice notice;
   private volatile VoterSubscription subscription;
   private volatile boolean listening;
   private volatile boolean closed;
@@ -38,7 +40,13 @@ public final class VoterEvents implements Runnable {
     void heard(VoterEvent event, VoterSubscription voter);
   }
 
-  public VoterEvents(VoterAccess access, VoterChoice seats, MonotonicClock clock, Watcher watcher) {
+  public VoterEvents(
+      VoterAccess access,
+      VoterChoice seats,
+      MonotonicClock clock,
+      Watcher watcher,
+      SwitchoverNotice notice) {
+    this.notice = notice;
     this.access = access;
     this.seats = seats;
     this.clock = clock;
@@ -81,7 +89,13 @@ public final class VoterEvents implements Runnable {
       listening = true;
       watcher.listening();
       while (!closed) {
-        opened.next().ifPresent(event -> watcher.heard(event, opened));
+        opened
+            .next()
+            .ifPresent(
+                event ->
+                    event
+                        .switchover()
+                        .ifPresentOrElse(notice::announce, () -> watcher.heard(event, opened)));
       }
     } catch (JedisException | IllegalArgumentException e) {
       // silent for long, gone, or no Sentinel: the voters are asked now and then meanwhile

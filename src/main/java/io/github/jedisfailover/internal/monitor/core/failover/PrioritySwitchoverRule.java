@@ -21,11 +21,14 @@ public final class PrioritySwitchoverRule {
   private final CoreState s;
   private final FailoverFlow flow;
   private final MasterRule masters;
+  private final SwitchoverNoticeRule notice;
 
-  public PrioritySwitchoverRule(CoreState state, FailoverFlow flow, MasterRule masters) {
+  public PrioritySwitchoverRule(
+      CoreState state, FailoverFlow flow, MasterRule masters, SwitchoverNoticeRule notice) {
     this.s = state;
     this.flow = flow;
     this.masters = masters;
+    this.notice = notice;
   }
 
   /** Whether an intact member is preferred to a node with this priority. */
@@ -54,7 +57,7 @@ public final class PrioritySwitchoverRule {
             .candidate(g, Optional.empty())
             .filter(r -> r.takesWritesAsMaster() && !g.isDiverged(r))
             .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
-    if (stable && !s.paused && caughtUp && next.isPresent()) {
+    if (stable && !s.paused && caughtUp && next.isPresent() && notice.mayBegin(g)) {
       g.term().endPreference();
       flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next.map(WatchedNode::address));
     }

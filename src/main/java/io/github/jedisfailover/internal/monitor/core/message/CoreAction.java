@@ -243,6 +243,13 @@ public sealed interface CoreAction {
   record Discarded(String masterName, NodeAddress old, long bytes) implements CoreAction {}
 
   /**
+   * Notifies the clients that a switchover begins soon.
+   *
+   * @param configEpoch the epoch of the master that it will replace
+   */
+  record AnnounceSwitchover(String masterName, long configEpoch) implements Unconditional {}
+
+  /**
    * A new view of one group, for the clients in this JVM.
    *
    * @param process of the master, which clients may use

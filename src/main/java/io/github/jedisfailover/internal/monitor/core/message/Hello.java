@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
  * One hello message: who sends it, and which master address and epochs it believes in.
  *
  * @param configEpoch epoch of the failover that made {@code master} the master
+ * @param announcesSwitchover whether the sender is about to replace that master
  */
 public record Hello(
     NodeAddress sender,
@@ -13,9 +14,26 @@ public record Hello(
     long currentEpoch,
     String masterName,
     NodeAddress master,
-    long configEpoch) {
+    long configEpoch,
+    boolean announcesSwitchover) {
   /** As the sender's host: the address of the socket that the hello leaves by. */
   public static final String ANY_HOST = "0.0.0.0";
+
+  /** Creates a periodic hello message. */
+  public Hello(
+      NodeAddress sender,
+      String senderId,
+      long currentEpoch,
+      String masterName,
+      NodeAddress master,
+      long configEpoch) {
+    this(sender, senderId, currentEpoch, masterName, master, configEpoch, false);
+  }
+
+  /** Returns this message as the announcement of a switchover. */
+  public Hello asAnnouncement() {
+    return new Hello(sender, senderId, currentEpoch, masterName, master, configEpoch, true);
+  }
 
   /** Sent from this host, if none is announced. */
   public Hello from(String host) {
@@ -26,7 +44,8 @@ public record Hello(
             currentEpoch,
             masterName,
             master,
-            configEpoch)
+            configEpoch,
+            announcesSwitchover)
         : this;
   }
 }

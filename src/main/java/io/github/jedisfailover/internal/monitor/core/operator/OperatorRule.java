@@ -3,18 +3,15 @@ package io.github.jedisfailover.internal.monitor.core.operator;
 import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.durability.DefaultCopiesRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
-import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
-import io.github.jedisfailover.internal.monitor.core.safety.MasterRule;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
-import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
-import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,13 +23,9 @@ public final class OperatorRule {
   private static final String CONFIGURED =
       "ERR this monitor is embedded in an application, which configures its masters";
 
-  /** Covers a reconnection, which Redis retries each second, and the INFO that reports it. */
-  private static final long REJOIN_MILLIS = 3_000;
-
   private final CoreState s;
   private final GroupRule groups;
-  private final FailoverFlow flow;
-  private final MasterRule masters;
+  private final SwitchoverOrders switchovers;
   private final SettleRule settling;
   private final SyncReplicaJoinRule attaching;
   private final SetOrder sets;
@@ -41,25 +34,23 @@ public final class OperatorRule {
   public OperatorRule(
       CoreState state,
       GroupRule groups,
-      FailoverFlow flow,
-      MasterRule masters,
+      SwitchoverOrders switchovers,
       SettleRule settling,
       SyncReplicaJoinRule attaching) {
     this.attaching = attaching;
     this.settling = settling;
     this.s = state;
     this.groups = groups;
-    this.flow = flow;
-    this.masters = masters;
+    this.switchovers = switchovers;
     this.sets = new SetOrder(state);
     this.configs = new ConfigOrder(state);
   }
 
   public void carryOut(long ticket, Order order) {
     if (order instanceof Order.Failover o) {
-      failover(ticket, o);
+      switchovers.failover(ticket, o);
     } else if (order instanceof Order.Switchover o) {
-      switchover(ticket, o);
+      switchovers.switchover(ticket, o);
     } else if (order instanceof Order.Settle o) {
       settle(ticket, o);
     } else if (order instanceof Order.Attach o) {
@@ -82,37 +73,6 @@ public final class OperatorRule {
       answer(ticket, configs.debug(o.words()));
     } else if (order instanceof Order.SimulateFailure o) {
       simulate(ticket, o);
-    }
-  }
-
-  private void failover(long ticket, Order.Failover o) {
-    Group g = s.groups.get(o.master());
-    Optional<String> obstacle = obstacle(g, Optional.empty());
-    if (obstacle.isPresent()) {
-      refuse(ticket, obstacle.get());
-    } else {
-      answer(ticket, new OrderResult.Done());
-      flow.force(g, FailoverAttempt.Trigger.COMMAND, Optional.empty());
-    }
-  }
-
-  private void switchover(long ticket, Order.Switchover o) {
-    Group g = s.groups.get(o.master());
-    Optional<NodeAddress> to = o.to().map(a -> g == null ? a : g.known(s.names, a));
-    Optional<String> obstacle = obstacle(g, to);
-    if (obstacle.isPresent()) {
-      refuse(ticket, obstacle.get());
-    } else if (s.tilt) {
-      refuse(
-          ticket,
-          ProtocolText.TILT + " this monitor is in TILT mode after a pause. Use another monitor");
-    } else if (g.master().sDown() || !g.master().link.up()) {
-      refuse(ticket, "ERR the master is unreachable. A failover starts if it stays unreachable");
-    } else if (!s.departures.handover()) {
-      refuse(ticket, "ERR a switchover could lose writes, because the handover is disabled");
-    } else {
-      flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, to);
-      g.failover().answerWhenEnded(ticket);
     }
   }
 
@@ -148,44 +108,11 @@ public final class OperatorRule {
     }
   }
 
-  private Optional<String> obstacle(Group g, Optional<NodeAddress> to) {
-    if (g == null) {
-      return Optional.of(ProtocolText.NO_SUCH_MASTER);
-    } else if (g.failingOver()) {
-      return Optional.of("INPROG Failover already in progress");
-    } else if (!s.remembers) {
-      return Optional.of(
-          "ERR this monitor has no saved state and cannot vote yet. Try again later");
-    } else if (s.diskFails) {
-      return Optional.of(
-          "ERR this monitor cannot save its votes. Check its log, and use another monitor");
-    }
-    WatchedNode next = masters.candidate(g, to).orElse(null);
-    if (next == null && isRejoining(g, to)) {
-      return Optional.of("INPROG Failover already in progress");
-    } else if (next == null) {
-      return Optional.of("NOGOODSLAVE No suitable replica to promote");
-    } else if (next.rejectsWritesAsMaster() && g.master().usable()) {
-      return Optional.of(
-          "NOGOODSLAVE %s cannot save its data and would reject writes as a master. Check its log, free disk space and run BGSAVE there"
-              .formatted(next.address()));
-    }
-    return Optional.empty();
-  }
-
-  /** After a failover, a replica is a candidate only once a new INFO reply shows its link. */
-  private boolean isRejoining(Group g, Optional<NodeAddress> to) {
-    return s.now < g.term().switchedAt + REJOIN_MILLIS
-        && g.replicas.values().stream()
-            .filter(r -> to.map(r.address()::equals).orElse(true))
-            .filter(r -> r.member() && r.usable())
-            .anyMatch(r -> !r.hasFreshInfo() || !r.follows(g.master().address()));
-  }
-
   private void reset(long ticket, Order.Reset o) {
-    long count =
-        o.masters().stream().map(s.groups::get).filter(g -> g != null).peek(groups::reset).count();
-    answer(ticket, new OrderResult.Count(count));
+    List<Group> known = o.masters().stream().map(s.groups::get).filter(g -> g != null).toList();
+    known.forEach(switchovers::cancel);
+    known.forEach(groups::reset);
+    answer(ticket, new OrderResult.Count(known.size()));
   }
 
   /**

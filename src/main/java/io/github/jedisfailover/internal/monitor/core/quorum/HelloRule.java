@@ -74,6 +74,13 @@ public final class HelloRule {
     s.act(new CoreAction.SayHello(peer.target, hello(g)));
   }
 
+  /** Asks the other monitors to announce a switchover to their own clients. */
+  public void announceSwitchover(Group g) {
+    g.opinions.keySet().stream()
+        .filter(peer -> peer.link.up())
+        .forEach(peer -> s.act(new CoreAction.SayHello(peer.target, hello(g).asAnnouncement())));
+  }
+
   private Hello hello(Group g) {
     NodeAddress master = s.names.shown(g.currentMaster());
     return new Hello(announced(), s.myId, s.currentEpoch, g.name(), master, g.configEpoch());

@@ -93,6 +93,9 @@ public final class Group {
   /** Masters that stepped down, and when their clients are to have left. */
   public final Map<NodeAddress, Long> dismissals = new TreeMap<>();
 
+  /** When this monitor announced a switchover that has not begun yet. */
+  public long announcedAt = NEVER;
+
   /** What clients in this JVM were told last. */
   public CoreAction.PublishTopology published;
 
@@ -115,6 +118,13 @@ public final class Group {
     this.term = new MasterTerm(NEVER, "", now);
     this.published =
         new CoreAction.PublishTopology(name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
+  }
+
+  /**
+   * Returns whether clients still hold calls back for a switchover that this monitor will begin.
+   */
+  public boolean isSwitchoverAnnounced(long now) {
+    return now - announcedAt <= 2 * Times.SWITCHOVER_NOTICE;
   }
 
   public WatchedNode master() {

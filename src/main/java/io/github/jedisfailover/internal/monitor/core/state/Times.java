@@ -82,6 +82,12 @@ public final class Times {
   public static final long LONGEST_PAUSE = 1_500;
 
   /**
+   * From the announcement of a switchover to its start. Clients need this time to receive the
+   * announcement, and to finish their open transactions.
+   */
+  public static final long SWITCHOVER_NOTICE = 500;
+
+  /**
    * From the end of a switchover's pause until the former master's clients are disconnected. Many
    * Sentinel clients look for the master only then. This library's clients need that time to learn
    * of the change and to read their last replies, for which they allow 500 ms.

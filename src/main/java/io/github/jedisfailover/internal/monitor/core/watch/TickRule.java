@@ -52,6 +52,7 @@ public final class TickRule {
     }
     return !s.tilt
         && !g.failingOver()
+        && !g.isSwitchoverAnnounced(s.now)
         && g.dismissals.isEmpty()
         && g.term().decision().row() == MasterTable.Row.UNCHANGED;
   }

@@ -291,6 +291,10 @@ public final class Follower {
     managers.succeeded(context.now());
     survey = surveyNeeded ? survey : null;
     surveyAt = context.now() + PATIENCE_MILLIS + spread();
+    if (heartbeat.announcesSwitchover()) {
+      context.tell(
+          new CoreAction.AnnounceSwitchover(known.group().name(), known.group().configEpoch()));
+    }
     CoreAction.PublishTopology topology = heartbeat.topology();
     if (topology != null) {
       avoidance.heard(topology, heartbeat.judgedErrors(), context.now());

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.JudgedErrors;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
@@ -45,6 +46,7 @@ final class Announcer {
   private long examiningSince;
   private long examinedEpoch;
   private long sentAt = Context.NEVER;
+  private long switchoverAt = Context.NEVER;
   private long number;
   private long participants = 1;
 
@@ -85,6 +87,12 @@ final class Announcer {
   /** Makes the next heartbeat due now, with the current readiness. */
   void refresh() {
     sentAt = Context.NEVER;
+  }
+
+  /** Announces a switchover in the next heartbeat, which is due now, and until it begins. */
+  void announceSwitchover() {
+    switchoverAt = context.now() + Times.SWITCHOVER_NOTICE;
+    changed = true;
   }
 
   void awaitNode(NodeAddress node) {
@@ -175,7 +183,8 @@ final class Announcer {
               provisional,
               silentMillis,
               settings,
-              judged.get());
+              judged.get(),
+              context.now() < switchoverAt);
       own.accept(heartbeat);
       if (!periodic && current != null && isLost(current)) {
         // The followers need not replace their routes for a failover that usually ends by then.

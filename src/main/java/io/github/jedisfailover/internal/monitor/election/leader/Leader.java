@@ -362,6 +362,8 @@ public final class Leader implements LeaderLinks.Listener {
       coreLinks.close(close.target().address());
     } else if (action instanceof CoreAction.CutLink cut) {
       coreLinks.cut(cut.target().address());
+    } else if (action instanceof CoreAction.AnnounceSwitchover) {
+      announcer.announceSwitchover();
     } else if (action instanceof CoreAction.YieldLeadership) {
       yieldOrReconnect();
     } else if (action instanceof CoreAction.AnswerOperator answer) {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param silentMillis how long the master has not answered the leader
  * @param settings the leader's {@link AnnouncedSettings}; empty if it announces none
  * @param judgedErrors for the replicas that can have harmless errors
+ * @param announcesSwitchover whether the leader is about to replace the record's master
  */
 @NullMarked
 public record Heartbeat(
@@ -44,7 +45,8 @@ public record Heartbeat(
     boolean provisional,
     long silentMillis,
     Map<String, String> settings,
-    Map<NodeAddress, JudgedErrors> judgedErrors) {
+    Map<NodeAddress, JudgedErrors> judgedErrors,
+    boolean announcesSwitchover) {
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
@@ -54,6 +56,9 @@ public record Heartbeat(
     lines.add("heartbeat " + number + " " + participants + " " + RecordText.encode(record));
     if (provisional) {
       lines.add("readiness provisional");
+    }
+    if (announcesSwitchover) {
+      lines.add("switchover announced");
     }
     if (silentMillis > 0) {
       lines.add("silent " + silentMillis);
@@ -113,7 +118,8 @@ public record Heartbeat(
               lines.all("readiness").contains("provisional"),
               lines.all("silent").isEmpty() ? 0 : lines.number("silent", 0),
               AnnouncedSettings.parse(lines.words("settings")),
-              JudgedErrorsText.parse(lines.all("judged"))));
+              JudgedErrorsText.parse(lines.all("judged")),
+              lines.all("switchover").contains("announced")));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -217,6 +217,7 @@ class OperatorRuleTest {
   @Test
   void aManualFailoverNeedsNoElectionButRecordsItsVote() {
     assertThat(s.order(new Order.Failover(GROUP))).isEqualTo(DONE);
+    s.passNotice();
     s.run(200);
     assertThat(s.events())
         .containsSubsequence(
@@ -239,6 +240,7 @@ class OperatorRuleTest {
   @Test
   void aManualFailoverMakesTheOldMasterAReplica() {
     s.order(new Order.Failover(GROUP));
+    s.passNotice();
     s.run(50);
     var promoted = s.all(CoreAction.MakeMaster.class).get(0).target().address();
     s.reportMaster.add(promoted);
@@ -297,6 +299,7 @@ class OperatorRuleTest {
   @Test
   void resetCancelsAFailoverAndReplicasReappear() {
     s.order(new Order.Failover(GROUP));
+    s.passNotice();
     s.run(50);
     s.order(new Order.Reset(List.of(GROUP)));
     assertThat(s.master().failoverState()).isNull();

@@ -281,6 +281,7 @@ class MasterRuleTest {
     g.script.hello(PEER_1, 1, REPLICA_1, 1);
     g.run(200);
     g.script.give(new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_2))));
+    g.script.passNotice();
     assertThat(g.script.events()).contains("+try-failover");
   }
 

@@ -31,6 +31,7 @@ class HandoverTest {
   private void switchover(NodeAddress to) {
     Order order = new Order.Switchover(GROUP, Optional.ofNullable(to));
     s.give(new CoreInput.Operator(TICKET, order));
+    s.passNotice();
   }
 
   /** The peer votes for whoever asked it last. */
@@ -232,6 +233,7 @@ class HandoverTest {
     assertThat(answers()).containsExactly(new OrderResult.Refused("ABORTED " + GIVEN_UP));
 
     s.order(new Order.Failover(GROUP));
+    s.passNotice();
     s.run(300);
     assertThat(orders()).containsExactly("PauseWrites", "PauseWrites", "MakeMaster");
   }

@@ -47,7 +47,8 @@ class HeartbeatFuzzTest {
         random.nextBoolean()
             ? Map.of()
             : AnnouncedSettings.of(new MasterSettings("g", 1, random.nextInt(5_000), 9_000, 2)),
-        judged(record, random));
+        judged(record, random),
+        random.nextBoolean());
   }
 
   private static Map<NodeAddress, JudgedErrors> judged(ElectionRecord record, Random random) {
@@ -148,7 +149,16 @@ class HeartbeatFuzzTest {
         new Readiness(List.of("a server's error\nprocess false"), List.of(), List.of());
     Heartbeat heartbeat =
         new Heartbeat(
-            RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0, Map.of(), Map.of());
+            RandomRecords.any(new Random(1)),
+            1,
+            1,
+            null,
+            readiness,
+            false,
+            0,
+            Map.of(),
+            Map.of(),
+            false);
     assertThat(Heartbeat.parse(heartbeat.text()).orElseThrow().topology()).isNull();
   }
 }

@@ -29,7 +29,8 @@ class PackedTextTest {
           false,
           0,
           Map.of(),
-          Map.of());
+          Map.of(),
+          false);
 
   @Test
   void aHeartbeatWithAChangeThatAdler32MissesIsRejected() throws IOException {

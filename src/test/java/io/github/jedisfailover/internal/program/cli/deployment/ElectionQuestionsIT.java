@@ -37,10 +37,21 @@ class ElectionQuestionsIT {
                     isReceived(
                         node,
                         new Heartbeat(
-                            record, 1, 1, null, Readiness.FULL, true, 0, Map.of(), Map.of())));
+                            record,
+                            1,
+                            1,
+                            null,
+                            Readiness.FULL,
+                            true,
+                            0,
+                            Map.of(),
+                            Map.of(),
+                            false)));
         assertThat(
                 isReceived(
-                    node, new Heartbeat(record, 2, 1, null, problem, false, 0, Map.of(), Map.of())))
+                    node,
+                    new Heartbeat(
+                        record, 2, 1, null, problem, false, 0, Map.of(), Map.of(), false)))
             .isTrue();
 
         assertThat(answer.get().map(Heartbeat::readiness)).contains(problem);
