@@ -137,8 +137,7 @@ record Guarantees(Setup setup, Phase phase) {
   /** Whether the manual names this exception, which is not an error reply, for such a step. */
   boolean documents(Step step, RuntimeException failure) {
     if (failure instanceof AbortedTransaction) {
-      // A connection without a socket reports a lost WATCH as a changed key.
-      return holdsConnection(step);
+      return false; // No client writes the watched key, and a lost WATCH throws.
     }
     if (failure instanceof OutcomeUnknownException || Outcome.saysNotApplied(failure)) {
       boolean isPlain = failure.getClass() == JedisException.class;

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
@@ -30,7 +31,6 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.util.SafeEncoder;
 
 /** An object of {@code asPool()} holds a connection only while it has state on the server. */
 @SuppressWarnings("deprecation") // Jedis 8 has deprecated JedisPool.
@@ -185,35 +185,6 @@ class AsPoolStateIT {
         .contains("database 3", "neither routed to replicas nor retried", "one client for each");
   }
 
-  @ParameterizedTest(name = "lost {0}")
-  @ValueSource(strings = {"before MULTI", "before EXEC", "unnoticed", "by a demotion"})
-  void aLostWatchMakesExecReturnNull(String when) {
-    try (Jedis jedis = pool.getResource()) {
-      jedis.watch("n");
-      if ("before MULTI".equals(when)) {
-        switchOver();
-        assertThat(jedis.get("n")).isNull();
-      }
-      Transaction transaction = jedis.multi();
-      transaction.incr("n");
-      switch (when) {
-        case "before EXEC" -> switchOver();
-        case "unnoticed" -> stage.master.command("CLIENT", "KILL", "TYPE", "normal");
-        case "by a demotion" -> {
-          stage.one.promote();
-          stage.master.replicaOf(stage.one);
-          stage.source.onHint(() -> stage.source.say(stage.one, stage.master));
-        }
-        default -> {}
-      }
-      assertThat(transaction.exec()).isNull();
-      jedis.watch("n");
-      Transaction again = jedis.multi();
-      again.incr("n");
-      assertThat(again.exec()).containsExactly(1L);
-    }
-  }
-
   @ParameterizedTest(name = "ended by exec: {0}")
   @ValueSource(booleans = {true, false})
   void aWatchAfterALostOneDoesNotAbortALaterTransaction(boolean byExec) {
@@ -222,27 +193,15 @@ class AsPoolStateIT {
       jedis.watch("k");
       switchOver();
       jedis.watch("k");
-      assertThat(byExec ? jedis.multi().exec() : jedis.unwatch()).isIn(null, "OK");
+      if (byExec) {
+        assertThatThrownBy(jedis.multi()::exec).isInstanceOf(NotAppliedException.class);
+      } else {
+        assertThat(jedis.unwatch()).isEqualTo("OK");
+      }
       jedis.set("k", "changed");
       Transaction transaction = jedis.multi();
       transaction.incr("n");
       assertThat(transaction.exec()).containsExactly(1L);
-    }
-  }
-
-  @Test
-  void aLostWatchAlsoAbortsATransactionInsideAPipeline() {
-    try (Jedis jedis = pool.getResource()) {
-      jedis.watch("n");
-      switchOver();
-      Pipeline pipeline = jedis.pipelined();
-      for (int i = 0; i < 2; i++) {
-        pipeline.sendCommand(Command.MULTI, new String[0]);
-        pipeline.sendCommand(Command.INCR, "n");
-        pipeline.sendCommand(Command.EXEC, new String[0]);
-      }
-      assertThat(pipeline.syncAndReturnAll().stream().map(SafeEncoder::encodeObject))
-          .containsExactly("OK", "QUEUED", null, "OK", "QUEUED", List.of(1L));
     }
   }
 

@@ -514,7 +514,11 @@ class SpringTransactionsIT {
       stage.master.kill();
       stage.source.say(List.of());
       client.settings().callTimeout(Duration.ofMillis(100));
-      assertThatThrownBy(watching::unwatch).isInstanceOf(RedisConnectionFailureException.class);
+      if (type == ClientType.CLIENT && !KEEPS_CONNECTION) {
+        assertThatThrownBy(watching::unwatch).isInstanceOf(RedisConnectionFailureException.class);
+      } else {
+        watching.unwatch(); // An object without a socket needs no master to end a lost watch.
+      }
       assertThatThrownBy(pipelined::closePipeline)
           .isInstanceOf(RedisConnectionFailureException.class);
     }

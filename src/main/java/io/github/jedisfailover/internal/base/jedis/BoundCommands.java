@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.jedis;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -8,13 +9,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Runs commands on a {@link BoundConnection}, and records the state that they leave. A lost {@code
- * WATCH} counts as a changed key. Not thread-safe.
+ * Runs commands on a {@link BoundConnection}, and records the state that they leave. It never sends
+ * the {@code EXEC} of a lost {@code WATCH}. Not thread-safe.
  */
 @NullMarked
 final class BoundCommands {
@@ -39,7 +39,6 @@ final class BoundCommands {
     List<@Nullable Object> replies = new ArrayList<>(commands.size());
     if (state.isWatchLost() && !connection.holdsConnection() && isOnlyUnwatch(commands)) {
       state.endTransaction(); // This needs no master.
-      reportLostWatch();
       replies.add(SafeEncoder.encode("OK"));
       return replies;
     }
@@ -47,24 +46,49 @@ final class BoundCommands {
       receive(commands, connection.open(commands), replies);
       return replies;
     }
-    connection.use(
-        loan -> {
-          int from = 0;
-          for (int i = 0; i < commands.size() && state.isWatchLost(); i++) {
-            if (ConnectionEffect.of(commands.get(i)) == ConnectionEffect.EXEC) {
-              exchange(loan, commands.subList(from, i), replies);
-              from = i;
-              if (state.isWatchLost() && state.isQueueing()) {
-                exchange(loan, List.of(new CommandArguments(Command.DISCARD)), replies);
-                replies.set(from++, null);
-              }
-            }
-          }
-          exchange(loan, commands.subList(from, commands.size()), replies);
-          return null;
-        });
+    boolean watched = state.isWatching();
+    if (executesLostWatch(commands) || !connection.use(loan -> send(loan, commands, replies))) {
+      endTransaction();
+      throw lostWatch(null);
+    }
     calls.checkBound(commands, replies);
+    if (watched
+        && commands.size() == 1
+        && ConnectionEffect.of(commands.get(0)) == ConnectionEffect.EXEC
+        && replies.get(0) instanceof JedisDataException error
+        && ServerError.mentionsDemotion(error.getMessage())) {
+      throw lostWatch(error);
+    }
     return replies;
+  }
+
+  /** Returns false, and sends nothing, if the watch has been lost with the previous loan. */
+  private boolean send(
+      ClientCalls.Loan loan, List<CommandArguments> commands, List<@Nullable Object> replies) {
+    if (executesLostWatch(commands)) {
+      return false;
+    }
+    exchange(loan, commands, replies);
+    return true;
+  }
+
+  /** Returns whether the watch is lost, and the first command that would end it is an EXEC. */
+  private boolean executesLostWatch(List<CommandArguments> commands) {
+    if (!state.isWatchLost()) {
+      return false;
+    }
+    boolean queueing = state.isQueueing();
+    for (CommandArguments command : commands) {
+      ConnectionEffect effect = ConnectionEffect.of(command);
+      if (queueing && effect == ConnectionEffect.EXEC) {
+        return true;
+      }
+      if (effect == (queueing ? ConnectionEffect.DISCARD : ConnectionEffect.UNWATCH)) {
+        return false;
+      }
+      queueing |= effect == ConnectionEffect.MULTI;
+    }
+    return false;
   }
 
   private boolean isOnlyUnwatch(List<CommandArguments> commands) {
@@ -143,13 +167,9 @@ final class BoundCommands {
     }
   }
 
-  /** Returns the reply of an aborted transaction, unless Spring expects an exception. */
-  static @Nullable Object reportLostWatch() {
-    if (SpringCalls.END_OF_WATCH.isMarked()) {
-      throw new NotAppliedException(
-          "The transaction was not applied, because its WATCH was lost with the connection to the master",
-          null);
-    }
-    return null;
+  static NotAppliedException lostWatch(@Nullable Throwable cause) {
+    return new NotAppliedException(
+        "The transaction was not applied, because its WATCH ended with a change of the master or a broken connection. Repeat it from WATCH",
+        cause);
   }
 }

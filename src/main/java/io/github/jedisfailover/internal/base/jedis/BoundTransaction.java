@@ -78,7 +78,10 @@ final class BoundTransaction {
         && !(watched && errors.stream().anyMatch(BoundTransaction::isDemotion));
   }
 
-  /** Queues the remaining commands, and returns the reply to {@code EXEC}. */
+  /**
+   * Queues the remaining commands, and returns the reply to {@code EXEC}. The exception for a lost
+   * {@code WATCH} is returned like an error reply, so that Jedis' transaction stays usable.
+   */
   @Nullable Object exec(List<CommandArguments> rest) {
     connection.dropIfStale();
     // Spring's database may have committed, so an earlier interrupt must not end the wait.
@@ -106,14 +109,14 @@ final class BoundTransaction {
     if (reply instanceof JedisDataException error) {
       errors.forEach(error::addSuppressed);
       // The server has discarded a transaction whose EXEC a switchover had paused.
-      return watched && isDemotion(error) ? BoundCommands.reportLostWatch() : error;
+      return watched && isDemotion(error) ? BoundCommands.lostWatch(error) : error;
     }
     return reply;
   }
 
-  private @Nullable Object notExecuted() {
+  private NotAppliedException notExecuted() {
     if (watched) {
-      return BoundCommands.reportLostWatch();
+      return BoundCommands.lostWatch(broken == null && !errors.isEmpty() ? errors.get(0) : broken);
     }
     throw new NotAppliedException(
         "The transaction was not applied, because its connection broke before EXEC was sent",
