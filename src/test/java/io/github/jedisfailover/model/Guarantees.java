@@ -143,7 +143,37 @@ record Guarantees(Setup setup, Phase phase) {
       boolean isPlain = failure.getClass() == JedisException.class;
       return !isPlain || phase.interrupts() || failure.getCause() instanceof NoSuchElementException;
     }
-    return failure instanceof JedisConnectionException && holdsConnection(step);
+    return failure instanceof JedisConnectionException && holdsConnection(step)
+        || reportsBrokenSubscription(step, failure) && mayBreakConnectionToRunningMaster();
+  }
+
+  /** A subscription of {@code asPool()} throws this after a break without a failover or restart. */
+  private boolean reportsBrokenSubscription(Step step, RuntimeException failure) {
+    return setup.client().isAsPool()
+        && step.form() == Step.Form.SUBSCRIPTION
+        && failure.getClass() == JedisConnectionException.class
+        && String.valueOf(failure.getMessage()).startsWith("The connection of the subscription to");
+  }
+
+  /** An interrupt closes the socket that a virtual thread reads. */
+  private boolean mayBreakConnectionToRunningMaster() {
+    return phase.dropsConnections()
+        || phase.interrupts()
+        || switch (phase.fault()) {
+          // The client gives up a connection whose PING is overdue.
+          case FREEZE_MASTER, PARTITION_MASTER, PAUSE_JVM ->
+              phase.millis() > setup.socketTimeout().toMillis();
+          // The client or a monitor closes the connections, and the node is the master again.
+          case DEMOTE_AND_PROMOTE, REVERSE_REPLICATION -> true;
+          // These affect only replicas, where no step subscribes.
+          case NONE, REPLICATION_LAG, FREEZE_REPLICAS, KILL_REPLICA, PROMOTE_REPLICA -> false;
+          case SWITCHOVER,
+              PAUSE_JVM_DURING_SWITCHOVER,
+              KILL_MASTER,
+              FREEZE_UNTIL_FAILOVER,
+              PARTITION_UNTIL_FAILOVER ->
+              false;
+        };
   }
 
   /**
