@@ -248,7 +248,7 @@ class HandoverTest {
   @Test
   void nothingIsSaidToAPausedMaster() {
     s.offsets.put(MASTER, 2_000L);
-    s.run(1_400);
+    s.run(1_400 - Times.SWITCHOVER_NOTICE);
     switchover(REPLICA_1);
     vote();
     int before = s.all(CoreAction.SayHello.class).size();
