@@ -22,6 +22,12 @@ final class MasterLogRule {
   /** Replaces {@link #AWAY} at startup, when the monitors must check the master first. */
   static final long LOOKED_AT = 3_000;
 
+  /**
+   * Replaces {@link #AWAY} for a master that answers as a replica. In a switchover, a non-voting
+   * client sees that before the monitors announce the successor.
+   */
+  static final long STEPPED_DOWN = 3_000;
+
   /** How long the line about a new master waits for the first write to that master. */
   static final long FIRST_WRITE = 1_000;
 
@@ -83,6 +89,7 @@ final class MasterLogRule {
   /** A period in which the monitors consider the master unreachable. */
   private static final class Outage {
     private final long since;
+    private boolean steppedDown;
     private boolean reported;
     private boolean reportedAsServing;
     private String reportedReason = "";
@@ -149,6 +156,7 @@ final class MasterLogRule {
     if (!usable && outage == null && master != null) {
       Outage interrupted = endedOutage();
       outage = interrupted != null ? interrupted : new Outage(millis);
+      outage.steppedDown = isReachableReplica(master, now);
       change = interrupted != null ? null : change;
     } else if (usable && outage != null && master != null) {
       Outage ended = outage;
@@ -193,6 +201,11 @@ final class MasterLogRule {
 
   private static boolean isUnreachable(NodeAddress node, TopologySnapshot now) {
     return now.nodes().stream().anyMatch(view -> view.address().equals(node) && !view.reachable());
+  }
+
+  private static boolean isReachableReplica(NodeAddress node, TopologySnapshot now) {
+    return now.replicas().stream()
+        .anyMatch(view -> view.address().equals(node) && view.reachable());
   }
 
   /** Ends the wait for a reason, and writes the line if a call has reached the new master. */
@@ -260,7 +273,7 @@ final class MasterLogRule {
         && master != null
         && outage != null
         && !outage.reported
-        && millis - outage.since >= delay) {
+        && millis - outage.since >= (outage.steppedDown ? STEPPED_DOWN : delay)) {
       reportOutage(master, outage, millis);
     }
   }
@@ -273,7 +286,7 @@ final class MasterLogRule {
     if (!answers || !(why.isEmpty() || why.startsWith("does not answer"))) {
       current.reported = true;
       current.reportedReason = why;
-      output.lost(node, why);
+      output.lost(node, why.isEmpty() && current.steppedDown ? "has been made a replica" : why);
     } else if (!current.reportedAsServing) {
       current.reportedAsServing = true;
       output.servesUnmonitored(node);

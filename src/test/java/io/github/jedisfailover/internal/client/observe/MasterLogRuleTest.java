@@ -282,4 +282,31 @@ class MasterLogRuleTest {
     late.reportDue(70_000);
     assertThat(logged).containsExactly("found a:1");
   }
+
+  /** A non-voting client's view between the demotion and the announcement of the successor. */
+  private void stepDown(long millis) {
+    rule.changed(of(0, A, true), 0);
+    rule.begin();
+    rule.changed(
+        new TopologySnapshot(
+            new TopologySnapshot.Version(0, 2),
+            List.of(new NodeView(A, NodeRole.REPLICA, true, false, false))),
+        millis);
+  }
+
+  @Test
+  void aMasterThatStepsDownInASlowSwitchoverIsNotReportedAsLost() {
+    stepDown(1_000);
+    rule.reportDue(2_500);
+    rule.changed(replaced(true), 2_600);
+    rule.resumed(B, 1_700);
+    assertThat(logged).containsExactly(A + " -> " + B + " epoch 1:  1700");
+  }
+
+  @Test
+  void aMasterThatStepsDownWithoutASuccessorIsReported() {
+    stepDown(1_000);
+    rule.reportDue(1_000 + MasterLogRule.STEPPED_DOWN);
+    assertThat(logged).containsExactly("lost " + A + ": has been made a replica");
+  }
 }

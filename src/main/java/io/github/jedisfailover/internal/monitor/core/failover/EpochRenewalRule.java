@@ -52,7 +52,8 @@ public final class EpochRenewalRule {
   /** Called when this monitor is the leader and has no reason to replace the master. */
   void keepMaster(Group g) {
     g.renew(g.failover().epoch);
-    FailoverEnd.end(s, g, g.master().address(), "because the master is back");
+    FailoverEnd.end(
+        s, g, g.master().address(), "because the master is back", AbortCause.MASTER_IS_BACK.text());
     g.election.endBackoff();
     s.persist();
     s.log(

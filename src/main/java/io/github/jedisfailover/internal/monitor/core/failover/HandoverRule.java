@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt.Trigger;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
@@ -58,12 +59,17 @@ public final class HandoverRule {
   public void paused(Group g, CoreInput.WritesPaused in) {
     if (g.failover().handover() != null && g.failover().handover().master.equals(in.target())) {
       g.failover().handover().paused(in.refusal());
-      if (!in.refusal().isEmpty()) {
+      if (!in.refusal().isEmpty() && mayContinueUnpaused(g)) {
         String text =
             in.target().address() + " rejected CLIENT PAUSE for the switchover: " + in.refusal();
         s.logWarning(g, text);
       }
     }
+  }
+
+  /** Whether a rejected pause is only logged. Otherwise it is the cause of an abort. */
+  boolean mayContinueUnpaused(Group g) {
+    return g.failover().trigger == Trigger.COMMAND && !g.countsCopies();
   }
 
   /**

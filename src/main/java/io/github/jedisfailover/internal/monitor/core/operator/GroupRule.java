@@ -119,7 +119,7 @@ public final class GroupRule {
     }
     WatchedNode m = g.master();
     s.act(new CoreAction.CutLink(m.target));
-    FailoverEnd.end(s, g, m.address(), "by a reset");
+    FailoverEnd.end(s, g, m.address(), "by a reset", "An operator has reset the group");
     m.replaceProcess(new ServerProcess("", NEVER, false));
     g.beginTerm(g.term().afterReset(s.now), s.now);
     s.warn(g, "+reset-master", Texts.master(g));

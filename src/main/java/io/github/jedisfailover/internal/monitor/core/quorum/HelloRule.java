@@ -232,7 +232,7 @@ public final class HelloRule {
       g.term().masterChanged(s.now);
     }
     // Others agreed on the master we were replacing: our own attempt is out of date.
-    FailoverEnd.end(s, g, master, "by a newer configuration");
+    FailoverEnd.adopt(s, g, master);
     if (SettleEpochs.is(g.configEpoch())) {
       g.term().confirm();
     }

@@ -15,6 +15,9 @@ public final class MasterDownReason {
   /** The reason with {@code copies}, after which the group may have to wait for an operator. */
   public static final String MAY_LACK_WRITES = "may lack acknowledged writes";
 
+  /** Begins the reason of a master that is disconnected or owes a reply, even if it is not down. */
+  static final String NO_ANSWER = "does not answer";
+
   private MasterDownReason() {}
 
   /** Empty if the master is healthy, or steps down in a switchover. */
@@ -31,12 +34,12 @@ public final class MasterDownReason {
       why = "is hung";
       details.add("it has not replied for hungAfter, and no replica reaches it");
     } else if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
-      why = "does not answer";
+      why = NO_ANSWER;
       details.add(m.link.up() ? "" : m.link.lostBy());
       details.add(g.term().isGone() ? "its replicas have lost their connections too" : "");
     } else if (!ofRestart(g).isEmpty()) {
       why = ofRestart(g);
-    } else if (m.isDetached() && g.failover().handover() == null) {
+    } else if (m.isDetached() && !mayBeSteppingDown(g)) {
       why = "is a replica that is detached from replication";
     } else if (m.process().isRebooting() && m.loads()) {
       why = "has restarted and is loading its data";
@@ -66,6 +69,14 @@ public final class MasterDownReason {
       case LOST_WITH_COPIES -> isUnaccepted(g) ? restarted + MAY_LACK_WRITES : "";
       default -> "";
     };
+  }
+
+  /**
+   * With {@code copies}, a switchover detaches the master, and the other voters see that before
+   * they hear of its successor. If none follows, they mark the master as down.
+   */
+  private static boolean mayBeSteppingDown(Group g) {
+    return g.failover().handover() != null || !g.master().sDown() && !g.hasUnacceptedMaster();
   }
 
   private static boolean isDemotedWithoutSuccessor(Group g) {

@@ -33,7 +33,7 @@ public final class MasterSwitch {
     } else if (next != g.failover().promoted()) {
       g.record(g.record().replaceMaster(g.currentMaster(), to, electedProcess(g, next)));
     }
-    FailoverEnd.end(s, g, to, "by a newer configuration");
+    FailoverEnd.adopt(s, g, to);
     // Clients must not wait for a frozen node. This monitor may be about to mark it down, and a
     // planned switchover pauses a master for less than this limit.
     long limit = g.settings.downAfterMillis() * 3 / 4;

@@ -10,6 +10,9 @@ public final class Handover {
 
   public final Target.Redis master;
 
+  /** When the pause was requested. */
+  public final long since;
+
   /** No replica is ordered to lead after this. */
   public final long orderUntil;
 
@@ -38,8 +41,14 @@ public final class Handover {
 
   public Handover(Target.Redis master, long now, long pauseMillis) {
     this.master = master;
+    this.since = now;
     this.orderUntil = now + pauseMillis * 2 / 3;
     this.pausedUntil = now + pauseMillis;
+  }
+
+  /** How long the replica has to catch up. */
+  public long orderMillis() {
+    return orderUntil - since;
   }
 
   public void paused(String why) {

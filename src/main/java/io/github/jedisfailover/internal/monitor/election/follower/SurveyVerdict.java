@@ -106,6 +106,11 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes, Stri
     return leaderless ? new SurveyVerdict(Kind.FOLLOW, NO_LEADER, true) : FOLLOW;
   }
 
+  /** Whether the only problem is that a client that never leads receives no heartbeats. */
+  public boolean lacksLeader() {
+    return NO_LEADER.equals(problem);
+  }
+
   /** Two candidates often collide once, which is no reason for a report. */
   public static SurveyVerdict ofLost(String failure, String refusal, int attempts) {
     boolean persists = attempts >= 3;

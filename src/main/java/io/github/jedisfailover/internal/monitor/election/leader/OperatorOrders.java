@@ -162,6 +162,12 @@ final class OperatorOrders {
   /** Answers all commands at the end of the term. */
   void close(String resignation) {
     answers.forEach(context::tell);
+    if (running() instanceof Order.Switchover
+        || queue.stream().anyMatch(queued -> queued.order() instanceof Order.Switchover)) {
+      context.log(
+          CoreAction.Level.WARNING,
+          "The switchover was aborted. This client has lost the lead, because " + resignation);
+    }
     String text = OrderResult.LOST_LEAD + resignation;
     tickets.forEach(
         ticket ->

@@ -14,10 +14,12 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +27,9 @@ import org.junit.jupiter.api.Test;
 class HandoverTest {
   private static final long TICKET = -7;
   private static final String GIVEN_UP = "-failover-abort-slave-timeout";
+  private static final String SLOW = ". That node, the network or this monitor's process is slow";
+  private static final String DOUBT =
+      ". Check the master. If it has failed, writes block until it is replaced";
 
   private final Script s = new Script(true);
 
@@ -46,6 +51,23 @@ class HandoverTest {
         .filter(a -> a.ticket() == TICKET)
         .map(CoreAction.AnswerOperator::result)
         .toList();
+  }
+
+  private List<String> warnings() {
+    return s.all(CoreAction.Note.class).stream()
+        .filter(note -> note.level() == CoreAction.Level.WARNING)
+        .map(CoreAction.Note::text)
+        .toList();
+  }
+
+  /** The operator and the log get the cause, and Sentinel's clients get only the event. */
+  private void assertAborted(String code, String cause) {
+    assertThat(answers())
+        .containsExactly(new OrderResult.Refused("ABORTED " + code + ". " + cause));
+    assertThat(warnings()).containsOnlyOnce("The switchover was aborted. " + cause);
+    if (code.startsWith("-")) {
+      assertThat(s.payloads(code)).containsExactly("master %s 10.0.0.1 7000".formatted(GROUP));
+    }
   }
 
   private void leads(NodeAddress node) {
@@ -97,6 +119,7 @@ class HandoverTest {
         .filteredOn(p -> p.snapshot().version().configEpoch() == 1)
         .extracting(CoreAction.PublishTopology::trouble)
         .containsOnly("");
+    assertThat(warnings()).isEmpty();
   }
 
   @Test
@@ -155,7 +178,10 @@ class HandoverTest {
     vote();
     s.run(1_000);
     assertThat(orders()).containsExactly("PauseWrites", "ResumeWrites");
-    assertThat(answers()).containsExactly(new OrderResult.Refused("ABORTED " + GIVEN_UP));
+    assertAborted(
+        GIVEN_UP,
+        "The replica %s did not catch up within 500 ms. It was 1000 bytes behind in its last reply"
+            .formatted(REPLICA_1));
     assertThat(s.published().master().orElseThrow().address()).isEqualTo(MASTER);
   }
 
@@ -169,10 +195,22 @@ class HandoverTest {
     s.give(
         new CoreInput.LinkDown(redis(MASTER), "Connection reset", CoreInput.LinkDown.Sign.CLOSED));
     s.run(1_000);
+    assertAborted(
+        GIVEN_UP,
+        "This monitor lost its connection to the master " + MASTER + " (Connection reset)" + DOUBT);
+  }
+
+  @Test
+  void namesAMasterThatIsDown() {
+    switchover(REPLICA_1);
+    s.silent.add(MASTER);
+    s.run(2_500);
+    vote();
+    s.run(1_000);
     assertThat(answers())
         .singleElement()
         .asString()
-        .contains("ABORTED " + GIVEN_UP, MASTER + " does not answer");
+        .contains("ABORTED ", MASTER + " does not answer. Writes block until it recovers");
   }
 
   @Test
@@ -181,10 +219,137 @@ class HandoverTest {
     switchover(REPLICA_1);
     vote();
     s.run(1_000);
+    assertAborted(
+        GIVEN_UP,
+        "This monitor received no confirmation of the write pause from the master %s within 500 ms%s%s"
+            .formatted(MASTER, SLOW, DOUBT));
+  }
+
+  /** The master has replied in time, and the monitor reads the reply after its deadline. */
+  @Test
+  void aStarvedMonitorDoesNotBlameTheMaster() {
+    s.pauseRefusal = null;
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.now += 600;
+    s.give(new CoreInput.WritesPaused(redis(MASTER), ""));
+    s.info(MASTER);
+    s.run(100);
     assertThat(answers())
         .singleElement()
         .asString()
-        .contains("ABORTED " + GIVEN_UP, MASTER + " does not answer");
+        .contains("ABORTED " + GIVEN_UP, "this monitor's process is slow")
+        .doesNotContain("does not answer");
+  }
+
+  @Test
+  void namesAReplicaThatDoesNotReply() {
+    s.offsets.put(MASTER, 2_000L);
+    s.pauseRefusal = null;
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.silent.add(REPLICA_1);
+    s.give(new CoreInput.WritesPaused(redis(MASTER), ""));
+    s.info(MASTER);
+    s.run(600);
+    assertAborted(
+        GIVEN_UP,
+        "This monitor received no replication offset from the replica %s within 500 ms%s"
+            .formatted(REPLICA_1, SLOW));
+  }
+
+  @Test
+  void namesAReplicaThatIsDisconnected() {
+    s.offsets.put(MASTER, 2_000L);
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.give(new CoreInput.LinkDown(redis(REPLICA_1), "Connection refused"));
+    s.run(600);
+    assertAborted(
+        GIVEN_UP,
+        "This monitor lost its connection to the replica " + REPLICA_1 + " (Connection refused)");
+  }
+
+  @Test
+  void namesAReplicaThatRejectsItsPromotion() {
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.give(
+        new CoreInput.OrdersTried(
+            redis(REPLICA_1), Map.of(RequiredCommand.ROLE, RequiredCommand.Refusal.FORBIDDEN)));
+    s.run(50);
+    assertAborted(
+        GIVEN_UP,
+        "The replica %s rejected its promotion. Check the ACL permissions of the monitors' user, and renamed commands"
+            .formatted(REPLICA_1));
+  }
+
+  @Test
+  void namesAReplicaThatHasRestarted() {
+    switchover(REPLICA_1);
+    vote();
+    s.run(50);
+    s.restarts.put(REPLICA_1, 1);
+    leads(REPLICA_1);
+    assertAborted(
+        GIVEN_UP,
+        "The replica %s may have restarted or lost its data since it was selected"
+            .formatted(REPLICA_1));
+  }
+
+  /** With {@code copies}, the master steps down detached. */
+  @Test
+  void anotherVoterSeesNoFailureOfTheMaster() {
+    s.run(2_500);
+    s.reportMaster.remove(MASTER);
+    s.strays.put(MASTER, CoreAction.Detach.NOBODY);
+    s.info(MASTER);
+    leads(REPLICA_1);
+    s.run(200);
+    s.hello(PEER_1, 1, REPLICA_1, 1);
+
+    assertThat(s.published().master().orElseThrow().address()).isEqualTo(REPLICA_1);
+    assertThat(s.all(CoreAction.PublishTopology.class))
+        .filteredOn(p -> p.snapshot().version().configEpoch() == 1)
+        .extracting(CoreAction.PublishTopology::trouble)
+        .containsOnly("");
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void aMasterThatStaysDetachedIsReported() {
+    s.run(2_500);
+    s.reportMaster.remove(MASTER);
+    s.strays.put(MASTER, CoreAction.Detach.NOBODY);
+    s.info(MASTER);
+    s.run(25_000);
+
+    assertThat(s.all(CoreAction.PublishTopology.class))
+        .extracting(CoreAction.PublishTopology::trouble)
+        .contains("is a replica that is detached from replication");
+  }
+
+  @Test
+  void namesALaterElection() {
+    switchover(REPLICA_1);
+    s.hello(PEER_1, 5, REPLICA_1, 5);
+    assertThat(answers())
+        .as("the requested node is the master")
+        .containsExactly(new OrderResult.Done());
+    assertThat(warnings()).isEmpty();
+
+    s.actions.clear();
+    s.reportMaster.replaceAll(node -> REPLICA_1);
+    s.followed = REPLICA_1;
+    s.run(4_000);
+    switchover(REPLICA_2);
+    s.hello(PEER_1, 9, REPLICA_1, 9);
+    assertAborted(
+        "by a newer configuration", "A later election has chosen " + REPLICA_1 + " as the master");
   }
 
   @Test
@@ -197,7 +362,10 @@ class HandoverTest {
     s.run(900);
     assertThat(s.all(CoreAction.MakeReplicaOf.class))
         .containsExactly(new CoreAction.MakeReplicaOf(redis(REPLICA_1), MASTER, true));
-    assertThat(answers()).containsExactly(new OrderResult.Refused("ABORTED " + GIVEN_UP));
+    assertAborted(
+        GIVEN_UP,
+        "The write pause of 750 ms ended before this monitor saw the promotion of the replica "
+            + REPLICA_1);
     leads(REPLICA_1);
     assertThat(s.events()).doesNotContain("+promoted-slave");
   }
@@ -219,8 +387,9 @@ class HandoverTest {
     switchover(REPLICA_1);
     s.run(6_000);
     assertThat(orders()).isEmpty();
-    assertThat(answers())
-        .containsExactly(new OrderResult.Refused("ABORTED -failover-abort-not-elected"));
+    assertAborted(
+        "-failover-abort-not-elected",
+        "A majority of the monitors did not vote for this one within 5000 ms");
   }
 
   @Test
@@ -230,12 +399,13 @@ class HandoverTest {
     vote();
     s.run(100);
     assertThat(orders()).containsExactly("PauseWrites");
-    assertThat(answers()).containsExactly(new OrderResult.Refused("ABORTED " + GIVEN_UP));
+    assertAborted(GIVEN_UP, "The master " + MASTER + " rejected CLIENT PAUSE (ERR syntax error)");
 
     s.order(new Order.Failover(GROUP));
     s.passNotice();
     s.run(300);
     assertThat(orders()).containsExactly("PauseWrites", "PauseWrites", "MakeMaster");
+    assertThat(warnings()).hasSize(2).last().asString().contains("rejected CLIENT PAUSE");
   }
 
   @Test

@@ -69,6 +69,9 @@ final class SimClient extends Host {
   long readableReplicas;
   String trouble = "";
 
+  /** How many topologies had no reachable master. */
+  int topologiesWithoutMaster;
+
   /** Whether no leader's heartbeat had reached the client when it adopted its master process. */
   boolean choseWithoutLeader;
 
@@ -419,6 +422,9 @@ final class SimClient extends Host {
   private void tell(CoreAction action) {
     if (action instanceof CoreAction.PublishTopology topology) {
       SimNode before = master;
+      if (topology.snapshot().master().filter(NodeView::reachable).isEmpty()) {
+        topologiesWithoutMaster++;
+      }
       master =
           topology
               .snapshot()
