@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.quorum;
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.ArrayList;
@@ -118,9 +119,15 @@ public final class MasterDownReason {
       g.term().rememberTrouble(ofReplaced(s, g));
     } else if (restarted) {
       g.term().rememberTrouble("has restarted");
-    } else if (m.isKnownProcess() && !election) {
+    } else if (m.isKnownProcess() && (!election || hasConfirmedPause(g))) {
       g.term().rememberTrouble("");
     }
+  }
+
+  /** A master that takes part in a switchover is not replaced for its earlier trouble. */
+  private static boolean hasConfirmedPause(Group g) {
+    Handover h = g.failover().handover();
+    return h != null && h.offset != Times.NEVER && !g.promotionSeen();
   }
 
   /** Other monitors may have replaced the master before this one would consider it down. */

@@ -320,6 +320,24 @@ class HandoverTest {
     assertThat(warnings()).isEmpty();
   }
 
+  /** In node election, the previous leader can close a connection of its successor. */
+  @Test
+  void aConnectionThatWasLostBeforeThePauseMakesNoFailover() {
+    switchover(REPLICA_1);
+    s.give(new CoreInput.LinkDown(redis(MASTER), "Unexpected end of stream"));
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    vote();
+    s.run(50);
+    leads(REPLICA_1);
+    s.run(5_000);
+
+    assertThat(answers()).containsExactly(new OrderResult.Done());
+    assertThat(s.all(CoreAction.PublishTopology.class))
+        .filteredOn(p -> p.snapshot().version().configEpoch() == 1)
+        .extracting(CoreAction.PublishTopology::trouble)
+        .containsOnly("");
+  }
+
   @Test
   void aMasterThatStaysDetachedIsReported() {
     s.run(2_500);
