@@ -204,6 +204,8 @@ class InvisibleSwitchoverIT {
   @Test
   void anIdleSubscriptionMovesAndCanStillEnd() throws Exception {
     try (Stage stage = Stage.open(ElectionMode.NODES, Access.OPEN, 2)) {
+      // The demoted master then rejects PING until it replicates.
+      stage.group().master().command("CONFIG", "SET", "replica-serve-stale-data", "no");
       Listener listener = new Listener();
       Future<?> subscription = callers.submit(() -> stage.client().subscribe(listener, NEWS));
       await().until(listener::isSubscribed);
@@ -215,6 +217,17 @@ class InvisibleSwitchoverIT {
       listener.unsubscribe();
       Waits.resultOf(subscription);
       assertThat(listener.gaps).hasValue(0);
+    }
+  }
+
+  @Test
+  void anIdleSubscriptionToKeyspaceEventsGetsItsGapAtOnce() {
+    try (Stage stage = Stage.open(ElectionMode.NODES, Access.OPEN, 2)) {
+      Listener listener = start(new Listener(), l -> stage.client().subscribe(l, "__keyevent@0__:expired"));
+
+      switchOver(stage);
+
+      await().until(() -> listener.gaps.get() == 1);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.subscription;
 
+import redis.clients.jedis.exceptions.JedisDataException;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.jedis.MarkerFilter;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
@@ -46,7 +47,16 @@ final class Splice {
   /** Returns once the former connection is certain to deliver the mark that its node receives. */
   void prepare() {
     former.send(command(Command.SUBSCRIBE));
-    readUntil(former, new Confirmation(CHANNEL, true)::isReply, beforeMark::add);
+    while (true) {
+      try {
+        readUntil(former, new Confirmation(CHANNEL, true)::isReply, beforeMark::add);
+        return;
+      } catch (JedisDataException e) {
+        if (String.valueOf(e.getMessage()).contains("channel")) {
+          throw e; // Another error answers an earlier PING.
+        }
+      }
+    }
   }
 
   /**

@@ -253,8 +253,8 @@ public final class Subscription extends Connection implements Subscribers.Movabl
     if (!started) {
       start(() -> cancelled || conversation.wantsNothing());
     }
-    tellGap();
     while (true) {
+      tellGap();
       PubSubLink link = conversation.link();
       if (link != null && link.isCut()) {
         lost(link, new JedisConnectionException("the connection was closed"));
@@ -318,8 +318,8 @@ public final class Subscription extends Connection implements Subscribers.Movabl
     } catch (JedisDataException e) {
       if (interrupted && !conversation.isConfirmed() && isTemporary(e)) {
         renewalRefused(link, e);
-      } else if (!heartbeat.isRefused(context.clock().nanos())) {
-        throw e;
+      } else if (!mustMove() && !heartbeat.isRefused(context.clock().nanos())) {
+        throw e; // Otherwise it may answer a PING of the client, and a move repeats each subscribe.
       }
     }
     return null;

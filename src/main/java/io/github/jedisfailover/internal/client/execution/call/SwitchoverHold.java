@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import org.jspecify.annotations.Nullable;
 import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice.Announcement;
 import io.github.jedisfailover.internal.client.routing.retry.HoldRule;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -11,8 +12,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Lets the commands that {@link HoldRule} names wait until an announced switchover has ended. A
- * call spends at most half of its timeout here, and never fails here. The commands of an open
+ * Lets the commands that {@link HoldRule} names wait until an announced switchover has ended. A call never fails here. The commands of an open
  * transaction with {@code WATCH} must not wait.
  */
 @NullMarked
@@ -28,9 +28,8 @@ public final class SwitchoverHold {
   /** Returns whether the batch has waited. */
   public static <T> boolean await(
       CallContext context, List<T> batch, Function<T, CommandArguments> arguments) {
-    Announcement announced = context.switchovers().get().recent();
-    if (announced == null
-        || context.topology().current().version().configEpoch() > announced.configEpoch()) {
+    Announcement announced = pending(context);
+    if (announced == null) {
       return false;
     }
     long now = context.clock().nanos();
@@ -39,20 +38,31 @@ public final class SwitchoverHold {
             .map(arguments.andThen(context.scripts()::withText))
             .anyMatch(command -> HoldRule.holds(command, now - announced.since()));
     if (held) {
-      long limit = context.config().callTimeout().dividedBy(2).toNanos();
-      awaitEnd(context, announced.configEpoch(), now + Math.min(limit, announced.until() - now));
+      awaitEnd(context, now + HoldRule.limitNanos(context.config().callTimeout().toNanos()));
     }
     return held;
   }
 
-  private static void awaitEnd(CallContext context, long configEpoch, long end) {
-    TopologySnapshot.Version seen = context.topology().current().version();
-    long left = end - context.clock().nanos();
+  private static @Nullable Announcement pending(CallContext context) {
+    Announcement announced = context.switchovers().get().recent();
+    return announced == null
+            || context.topology().current().version().configEpoch() > announced.configEpoch()
+            || context.clock().nanos() - announced.until() >= 0
+        ? null
+        : announced;
+  }
+
+  private static void awaitEnd(CallContext context, long end) {
     try {
-      while (seen.configEpoch() <= configEpoch && left > 0 && !context.closed().getAsBoolean()) {
+      while (!context.closed().getAsBoolean()) {
+        TopologySnapshot.Version seen = context.topology().current().version();
+        Announcement announced = pending(context);
+        long now = context.clock().nanos();
+        long left = announced == null ? 0 : Math.min(end - now, announced.until() - now);
+        if (left <= 0) {
+          return;
+        }
         context.topology().awaitNewerThan(seen, Duration.ofNanos(left));
-        seen = context.topology().current().version();
-        left = end - context.clock().nanos();
       }
     } catch (JedisException interrupted) {
       Thread.currentThread().interrupt(); // The call itself reacts to the flag.

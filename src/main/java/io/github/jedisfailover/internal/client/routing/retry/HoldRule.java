@@ -12,6 +12,11 @@ public final class HoldRule {
 
   private HoldRule() {}
 
+  /** Returns how long a call may wait. The rest of its timeout remains for the current master. */
+  public static long limitNanos(long callTimeoutNanos) {
+    return callTimeoutNanos - callTimeoutNanos / 4;
+  }
+
   /**
    * A demotion ends each watch. A demoted master also accepts messages, but does not replicate
    * them.
