@@ -223,7 +223,8 @@ class InvisibleSwitchoverIT {
   @Test
   void anIdleSubscriptionToKeyspaceEventsGetsItsGapAtOnce() {
     try (Stage stage = Stage.open(ElectionMode.NODES, Access.OPEN, 2)) {
-      Listener listener = start(new Listener(), l -> stage.client().subscribe(l, "__keyevent@0__:expired"));
+      Listener listener =
+          start(new Listener(), l -> stage.client().subscribe(l, "__keyevent@0__:expired"));
 
       switchOver(stage);
 

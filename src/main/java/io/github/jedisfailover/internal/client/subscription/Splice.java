@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.subscription;
 
-import redis.clients.jedis.exceptions.JedisDataException;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.jedis.MarkerFilter;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
@@ -15,6 +14,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Joins the messages of two connections without a gap and without a duplicate.

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
-import org.jspecify.annotations.Nullable;
 import io.github.jedisfailover.internal.base.runtime.SwitchoverNotice.Announcement;
 import io.github.jedisfailover.internal.client.routing.retry.HoldRule;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -8,12 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Lets the commands that {@link HoldRule} names wait until an announced switchover has ended. A call never fails here. The commands of an open
- * transaction with {@code WATCH} must not wait.
+ * Lets the commands that {@link HoldRule} names wait until an announced switchover has ended. A
+ * call never fails here. The commands of an open transaction with {@code WATCH} must not wait.
  */
 @NullMarked
 public final class SwitchoverHold {
