@@ -67,7 +67,7 @@ final class Move {
       log.info(
           "[{}] A subscription cannot follow the switchover without a gap: {}",
           context.config().clientName(),
-          e.getMessage());
+          String.valueOf(e.getMessage()));
     }
     backlog.add(splice.beforeMark(), gapless);
     if (conversation.link() == null) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -28,6 +29,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @NullMarked
 final class Splice {
   static final Channel CHANNEL = new Channel(Channel.Kind.CHANNEL, MarkerFilter.CHANNEL);
+
+  private static final Pattern DENIAL = Pattern.compile("channel|'subscribe'");
 
   private final PubSubLink former;
   private final BooleanSupplier overdue;
@@ -52,7 +55,7 @@ final class Splice {
         readUntil(former, new Confirmation(CHANNEL, true)::isReply, beforeMark::add);
         return;
       } catch (JedisDataException e) {
-        if (String.valueOf(e.getMessage()).contains("channel")) {
+        if (DENIAL.matcher(String.valueOf(e.getMessage())).find()) {
           throw e; // Another error answers an earlier PING.
         }
       }

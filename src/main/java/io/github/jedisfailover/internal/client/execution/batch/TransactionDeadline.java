@@ -16,6 +16,7 @@ final class TransactionDeadline {
   private final boolean shared;
   private final Deadline deadline;
   private long pausedAt;
+  private long charged;
 
   private TransactionDeadline(CallContext context, boolean shared, long start) {
     this.context = context;
@@ -40,8 +41,15 @@ final class TransactionDeadline {
     } else {
       deadline.restart();
     }
+    deadline.extend(-charged);
+    charged = 0;
     pause();
     return deadline;
+  }
+
+  /** Counts a wait that has just ended towards the next write. */
+  void charge(long nanos) {
+    charged = nanos;
   }
 
   /** Returns when the current write counts as having begun. */

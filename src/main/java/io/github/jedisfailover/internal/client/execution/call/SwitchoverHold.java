@@ -19,18 +19,18 @@ import redis.clients.jedis.exceptions.JedisException;
 public final class SwitchoverHold {
   private SwitchoverHold() {}
 
-  /** Returns whether the command has waited. */
-  public static boolean await(CallContext context, CommandArguments command) {
-    return context.switchovers().get().recent() != null
-        && await(context, List.of(command), Function.identity());
+  public static void await(CallContext context, CommandArguments command) {
+    if (context.switchovers().get().recent() != null) {
+      await(context, List.of(command), Function.identity());
+    }
   }
 
-  /** Returns whether the batch has waited. */
-  public static <T> boolean await(
+  /** Returns the nanoseconds that the batch has waited, which count towards its deadline. */
+  public static <T> long await(
       CallContext context, List<T> batch, Function<T, CommandArguments> arguments) {
     Announcement announced = pending(context);
     if (announced == null) {
-      return false;
+      return 0;
     }
     long now = context.clock().nanos();
     boolean held =
@@ -40,7 +40,7 @@ public final class SwitchoverHold {
     if (held) {
       awaitEnd(context, now + HoldRule.limitNanos(context.config().callTimeout().toNanos()));
     }
-    return held;
+    return held ? context.clock().nanos() - now : 0;
   }
 
   private static @Nullable Announcement pending(CallContext context) {

@@ -66,15 +66,18 @@ final class MasterLoan implements ClientCalls.Loan {
 
   /** See {@link ClientCalls#borrow}. */
   static ClientCalls.Opened open(
-      ConnectionCalls calls, Object holder, CallAbort abort, List<CommandArguments> first) {
+      ConnectionCalls calls,
+      Object holder,
+      CallAbort abort,
+      List<CommandArguments> first,
+      long start) {
     CallContext context = calls.paths.context();
     Opening opening = new Opening(first);
     CallTrace trace =
         first.isEmpty() || !context.watch().isObserved() ? null : context.watch().pipeline(first);
     Supplier<NodeConnection> borrow =
         () -> {
-          NodeConnection lent =
-              calls.paths.master().borrow(context.clock().nanos(), opening.after(Lender.CONSUMER));
+          NodeConnection lent = calls.paths.master().borrow(start, opening.after(Lender.CONSUMER));
           if (trace != null) {
             trace.at(NodePool.lenderOf(lent));
           }

@@ -81,8 +81,7 @@ public final class SwitchoverOrders {
   void cancel(Group g) {
     Request request = announced.remove(g.name());
     if (request != null) {
-      g.announcedAt = Times.NEVER;
-      request.ticket().ifPresent(ticket -> refuse(ticket, "ABORTED by a reset"));
+      end(request, g, "ABORTED by a reset");
     }
   }
 
@@ -93,14 +92,14 @@ public final class SwitchoverOrders {
   }
 
   private void advance(Request request) {
-    announced.remove(request.group());
+    boolean accepted = announced.remove(request.group()) != null;
     Group g = s.groups.get(request.group());
     Optional<String> obstacle =
         g != null && !g.master().address().equals(request.from())
             ? Optional.of("ABORTED another monitor has replaced the master")
             : obstacle(g, request.to());
     if (g == null || obstacle.isPresent()) {
-      request.ticket().ifPresent(ticket -> refuse(ticket, obstacle.orElseThrow()));
+      end(request, accepted ? g : null, obstacle.orElseThrow());
       return;
     }
     Optional<String> unsafe = whyNoHandover(g);
@@ -111,7 +110,7 @@ public final class SwitchoverOrders {
         return;
       }
     } else if (unsafe.isPresent()) {
-      refuse(request.ticket().getAsLong(), unsafe.get());
+      end(request, accepted ? g : null, unsafe.get());
       return;
     } else if (notice.mayBegin(g)) {
       flow.force(g, Trigger.SWITCHOVER, request.to());
@@ -119,6 +118,17 @@ public final class SwitchoverOrders {
       return;
     }
     announced.put(request.group(), request);
+  }
+
+  /**
+   * @param announcedIn null if the request is rejected before its announcement
+   */
+  private void end(Request request, @Nullable Group announcedIn, String reply) {
+    request.ticket().ifPresent(ticket -> refuse(ticket, reply));
+    if (announcedIn != null) {
+      announcedIn.announcedAt = Times.NEVER;
+      s.logWarning(announcedIn, "The switchover was aborted. It could not begin: " + reply);
+    }
   }
 
   private Optional<String> whyNoHandover(Group g) {

@@ -39,6 +39,11 @@ class SwitchoverNoticeRuleTest {
         .singleElement()
         .matches(a -> a.result() instanceof OrderResult.Refused r && r.text().startsWith(start));
     assertThat(s.all(CoreAction.PauseWrites.class)).isEmpty();
+    assertThat(s.all(CoreAction.Note.class))
+        .anyMatch(
+            note ->
+                note.text().startsWith("The switchover was aborted")
+                    && note.text().contains(start));
   }
 
   @Test
