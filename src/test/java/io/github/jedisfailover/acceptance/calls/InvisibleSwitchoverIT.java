@@ -12,6 +12,7 @@ import io.github.jedisfailover.event.GapListener;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,9 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.JedisShardedPubSub;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 
 /** Subscribers and transactions with {@code WATCH} notice no planned switchover. */
@@ -229,6 +232,57 @@ class InvisibleSwitchoverIT {
       switchOver(stage);
 
       await().until(() -> listener.gaps.get() == 1);
+    }
+  }
+
+  @Test
+  @Tag("client")
+  void anotherProgramThatLearnsOfTheNewMasterALittleLaterLosesNoMessage() throws Exception {
+    try (Stage stage = Stage.open(ElectionMode.NODES, Access.OPEN, 2)) {
+      Listener listener = start(new Listener(), l -> stage.client().subscribe(l, NEWS));
+      RedisNode former = stage.group().master();
+      Future<?> switchover = callers.submit(() -> switchOver(stage));
+      await()
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> !Stage.knows(stage.client().topology(), former));
+
+      LockSupport.parkNanos(Duration.ofMillis(50).toNanos()); // That is the other program's lag.
+      former.command("PUBLISH", NEWS, "0:1");
+
+      await().until(() -> listener.of(0).equals(List.of(1L)));
+      Waits.resultOf(switchover);
+    }
+  }
+
+  @Test
+  @Tag("client")
+  @NeedsRedis7("SSUBSCRIBE")
+  void aShardChannelMovesToo() {
+    try (Stage stage = Stage.open(ElectionMode.NODES, Access.OPEN, 2)) {
+      Listener received = new Listener();
+      JedisShardedPubSub listener =
+          new JedisShardedPubSub() {
+            @Override
+            public void onSMessage(String channel, String message) {
+              received.onMessage(channel, message);
+            }
+          };
+      callers.submit(() -> stage.client().ssubscribe(listener, NEWS));
+      await().until(listener::isSubscribed);
+      AtomicLongArray sent = new AtomicLongArray(1);
+      try (Workload messages =
+          Workload.start(
+              "messages",
+              1,
+              (way, turn) -> {
+                stage.client().sendCommand(Protocol.Command.SPUBLISH, NEWS, way + ":" + turn);
+                sent.set(way, turn);
+              })) {
+        switchOver(stage);
+        messages.awaitMore(300);
+      }
+
+      assertReceived(received, sent);
     }
   }
 

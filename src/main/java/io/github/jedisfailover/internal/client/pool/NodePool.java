@@ -174,6 +174,11 @@ public final class NodePool {
     return generation;
   }
 
+  /** Returns whether it was already retired at that time. */
+  public boolean isRetiredSince(long nanos) {
+    return isRetired() && nanos - retirement().begunAt() >= 0;
+  }
+
   public boolean isRetired() {
     return live.isRetired();
   }

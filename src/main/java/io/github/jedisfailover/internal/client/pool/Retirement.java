@@ -51,6 +51,11 @@ final class Retirement {
     sealShared();
   }
 
+  /** Returns when the pool stopped lending. */
+  long begunAt() {
+    return graceEnd - graceNanos;
+  }
+
   /** Returns whether no call is in flight, or the calls have had their time. */
   boolean isDrained(long now) {
     long silentNanos = now - live.evidence().heardAt();

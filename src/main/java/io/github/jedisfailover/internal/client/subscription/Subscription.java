@@ -165,7 +165,12 @@ public final class Subscription extends Connection implements Subscribers.Movabl
   }
 
   private boolean mustMove() {
-    return lane.pool().isRetired() && isSwitchover() && !isOver();
+    if (!lane.pool().isRetired() || !isSwitchover() || isOver()) {
+      return false;
+    }
+    // Each moment at a replica costs keyspace events.
+    return hearsMaster
+        || lane.pool().isRetiredSince(context.clock().nanos() - Subscribers.LINGER.toNanos());
   }
 
   private void move(PubSubLink former) {

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
@@ -7,6 +9,12 @@ import org.jspecify.annotations.NullMarked;
 /** Reaches the running subscriptions of a client from other threads. Thread-safe. */
 @NullMarked
 public final class Subscribers {
+  /**
+   * How long a subscription stays at a demoted master. Programs that get no announcement still
+   * publish there until they learn of the new master.
+   */
+  public static final Duration LINGER = Duration.ofMillis(200);
+
   private final Set<Subscriber> running = ConcurrentHashMap.newKeySet();
   private volatile boolean ended;
 
@@ -40,7 +48,15 @@ public final class Subscribers {
     return ended;
   }
 
-  public void wakeAll() {
+  /** Wakes the subscriptions that move at once, and then those that linger. It blocks. */
+  public void wakeAfterSwitchover() {
+    wakeAll();
+    if (DaemonThreads.pause(LINGER.toMillis())) {
+      wakeAll();
+    }
+  }
+
+  private void wakeAll() {
     running.stream()
         .filter(Movable.class::isInstance)
         .map(Movable.class::cast)

@@ -321,7 +321,7 @@ public final class Leader implements LeaderLinks.Listener {
       core.noteMembers(record.members().all(), context.now());
     }
     if (before != null && record.copies() < before.copies() && record.copies() > 0) {
-      core.lowerCopies(name, record.copies()); // A successor would await absent members anew.
+      core.lowerCopies(name, record.copies()); // A successor would await absent members again.
     } else if (before != null && before.copies() != record.copies()) {
       resign("'copies' has changed to " + record.copies()); // The next core starts with it.
     }
