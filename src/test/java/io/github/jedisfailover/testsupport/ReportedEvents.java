@@ -32,7 +32,8 @@ public final class ReportedEvents {
       String source = text(file);
       Matcher literal = LITERAL.matcher(source);
       while (literal.find()) {
-        String level = level(source, literal.start());
+        String level =
+            file.endsWith("AbortCause.java") ? levelOfAborts(file) : level(source, literal.start());
         String other = events.put(literal.group(1), level);
         if (other != null && !other.equals(level)) {
           throw new IllegalStateException(literal.group(1) + " is both " + other + " and " + level);
@@ -40,6 +41,12 @@ public final class ReportedEvents {
       }
     }
     return events;
+  }
+
+  /** That class only names the events, and one call in another class reports them. */
+  private static String levelOfAborts(Path causes) {
+    String flow = text(causes.resolveSibling("FailoverFlow.java"));
+    return level(flow, flow.indexOf("cause.event()"));
   }
 
   private static List<Path> files() {

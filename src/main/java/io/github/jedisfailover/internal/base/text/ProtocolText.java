@@ -9,9 +9,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ProtocolText {
-  /** Announces a switchover. Its payload is the master, followed by the configuration epoch. */
-  public static final String SWITCHOVER_EVENT = "+switchover-announced";
-
   /**
    * A monitor's {@code copies-obstacle} until it has heard from a majority. A client then keeps the
    * monitor's previous guarantee.

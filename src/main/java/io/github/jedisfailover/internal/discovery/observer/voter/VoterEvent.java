@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.wire.Epochs;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
@@ -21,6 +20,7 @@ public record VoterEvent(
     String group, Optional<NodeAddress> promoted, boolean trouble, OptionalLong switchover) {
   static final String SWITCHED = "+switch-master";
   static final String PROMOTED = "+promoted-slave";
+  private static final String ANNOUNCED = "+switchover-announced";
 
   private static final List<String> CHANNELS =
       List.of(
@@ -33,7 +33,7 @@ public record VoterEvent(
           "+slave",
           "+convert-to-slave",
           "+slave-reconf-done",
-          ProtocolText.SWITCHOVER_EVENT);
+          ANNOUNCED);
 
   /** The channels that matter to one who looks for the master and its replicas. */
   static String[] channels() {
@@ -49,7 +49,7 @@ public record VoterEvent(
               new VoterEvent(words.get(0), address(words, 3), false, OptionalLong.empty()))
           : Optional.empty();
     }
-    if (channel.equals(ProtocolText.SWITCHOVER_EVENT)) {
+    if (channel.equals(ANNOUNCED)) {
       OptionalLong epoch = Epochs.epoch(words.get(words.size() - 1));
       return group(words).map(group -> new VoterEvent(group, Optional.empty(), false, epoch));
     }

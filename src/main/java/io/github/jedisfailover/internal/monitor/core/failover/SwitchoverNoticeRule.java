@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.failover;
 
-import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
@@ -53,6 +52,6 @@ public final class SwitchoverNoticeRule {
 
   private void tellClients(Group g) {
     s.act(new CoreAction.AnnounceSwitchover(g.name(), g.configEpoch()));
-    s.notice(g, ProtocolText.SWITCHOVER_EVENT, Texts.master(g) + " " + g.configEpoch());
+    s.notice(g, "+switchover-announced", Texts.master(g) + " " + g.configEpoch());
   }
 }
