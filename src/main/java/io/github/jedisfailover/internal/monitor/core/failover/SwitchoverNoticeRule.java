@@ -46,6 +46,7 @@ public final class SwitchoverNoticeRule {
   public void heard(Hello hello) {
     Group g = s.groups.get(hello.masterName());
     if (hello.announcesSwitchover() && g != null && hello.configEpoch() == g.configEpoch()) {
+      g.announcementHeardAt = s.now;
       tellClients(g);
     }
   }

@@ -40,7 +40,7 @@ public final class MasterDownReason {
       details.add(g.term().isGone() ? "its replicas have lost their connections too" : "");
     } else if (!ofRestart(g).isEmpty()) {
       why = ofRestart(g);
-    } else if (m.isDetached() && !mayBeSteppingDown(g)) {
+    } else if (m.isDetached() && !mayBeSteppingDown(s, g)) {
       why = "is a replica that is detached from replication";
     } else if (m.process().isRebooting() && m.loads()) {
       why = "has restarted and is loading its data";
@@ -76,8 +76,12 @@ public final class MasterDownReason {
    * With {@code copies}, a switchover detaches the master, and the other voters see that before
    * they hear of its successor. If none follows, they mark the master as down.
    */
-  private static boolean mayBeSteppingDown(Group g) {
-    return g.failover().handover() != null || !g.master().sDown() && !g.hasUnacceptedMaster();
+  private static boolean mayBeSteppingDown(CoreState s, Group g) {
+    boolean announced =
+        g.announcementHeardAt >= g.term().switchedAt
+            && s.now - g.announcementHeardAt <= 2 * Times.SWITCHOVER_NOTICE + Times.LONGEST_PAUSE;
+    return g.failover().handover() != null
+        || announced && !g.master().sDown() && !g.hasUnacceptedMaster();
   }
 
   private static boolean isDemotedWithoutSuccessor(Group g) {

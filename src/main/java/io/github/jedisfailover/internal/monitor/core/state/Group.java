@@ -96,6 +96,9 @@ public final class Group {
   /** When this monitor announced a switchover that has not begun yet. */
   public long announcedAt = NEVER;
 
+  /** When another monitor last announced a switchover. */
+  public long announcementHeardAt = NEVER;
+
   /** What clients in this JVM were told last. */
   public CoreAction.PublishTopology published;
 

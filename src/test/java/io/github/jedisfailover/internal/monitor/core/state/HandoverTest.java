@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.Script;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
@@ -305,6 +306,9 @@ class HandoverTest {
   @Test
   void anotherVoterSeesNoFailureOfTheMaster() {
     s.run(2_500);
+    Hello hello = new Hello(PEER_1, "id-" + PEER_1.host(), 0, GROUP, MASTER, 0);
+    s.give(new CoreInput.HelloHeard(hello.asAnnouncement(), true));
+    s.run(Times.SWITCHOVER_NOTICE);
     s.reportMaster.remove(MASTER);
     s.strays.put(MASTER, CoreAction.Detach.NOBODY);
     s.info(MASTER);
