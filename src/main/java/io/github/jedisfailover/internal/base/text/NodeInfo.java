@@ -333,6 +333,13 @@ public final class NodeInfo {
     return commands;
   }
 
+  /** Whether {@code INFO commandstats} shows a successful call of the command. */
+  public boolean hasExecuted(String command) {
+    Map<String, String> parts = parts(field(COMMAND_PREFIX + command));
+    return Parsed.number(parts.getOrDefault("calls", "")).orElse(0)
+        > Parsed.number(parts.getOrDefault("failed_calls", "")).orElse(0);
+  }
+
   /** Returns the listed replicas that have a valid address. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();

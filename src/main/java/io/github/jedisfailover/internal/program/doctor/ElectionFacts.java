@@ -44,6 +44,7 @@ public record ElectionFacts(
    * @param names the address of each node that the clients know by a host name
    * @param caughtUp the run IDs of the processes that count for {@code copies}
    * @param paused whether an operator has paused failovers
+   * @param defersRewrite whether the leaders leave all configuration files unchanged for now
    */
   public record Stored(
       NodeAddress master,
@@ -57,6 +58,7 @@ public record ElectionFacts(
       int copies,
       long downAfterMillis,
       boolean paused,
+      boolean defersRewrite,
       MasterHistory history) {}
 
   /**
@@ -146,6 +148,10 @@ public record ElectionFacts(
         .filter(register -> register.node().equals(node) && register.state() != State.UNKNOWN)
         .map(NodeRegister::saved)
         .findFirst();
+  }
+
+  public boolean defersRewrite() {
+    return stored.filter(Stored::defersRewrite).isPresent();
   }
 
   /** Whether a client leads, or would do so if enough nodes answered. */

@@ -36,6 +36,7 @@ final class HardeningRules {
   private static Stream<Finding> unsaved(Facts facts, ElectionFacts election) {
     return Finding.ifAny(
         election.members().stream()
+            .filter(node -> !election.defersRewrite())
             .filter(node -> !facts.isForeign(node) && !election.saved(node).orElse(true))
             .toList(),
         Rule.STATE_UNSAVED,

@@ -46,7 +46,7 @@ public record Unchecked(String measure, List<String> where, String why) {
                 facts.nodes(
                     n ->
                         election
-                            .filter(e -> e.members().contains(n.address()))
+                            .filter(e -> e.members().contains(n.address()) && !e.defersRewrite())
                             .flatMap(e -> e.saved(n.address()))
                             .isEmpty()),
                 "No election state shows whether CONFIG REWRITE works. Check that Redis can write the file that it starts from."),

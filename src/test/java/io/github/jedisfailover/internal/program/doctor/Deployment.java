@@ -64,6 +64,7 @@ final class Deployment {
                   copies,
                   downAfterMillis,
                   false,
+                  false,
                   MasterHistory.NONE)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),

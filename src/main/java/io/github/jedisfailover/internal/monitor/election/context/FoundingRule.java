@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.context;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
-import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.register.EndangeredReplicas;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -43,8 +43,8 @@ public final class FoundingRule {
     for (NodeReport master : masters) {
       if (master.info().data().loading()) {
         completeAt.put(master.runId(), now + RECONNECT_MILLIS);
-      } else if (endangers(master, surveyed)) {
-        return "";
+      } else if (EndangeredReplicas.anyIsAhead(master, surveyed)) {
+        return ""; // The leader must detach that replica before it copies the master.
       } else if (mayExpectReplicas(master, surveyed)) {
         completeAt.putIfAbsent(master.runId(), now + RECONNECT_MILLIS);
       }
@@ -75,13 +75,6 @@ public final class FoundingRule {
             .count();
     return master.info().data().startup().uptimeSeconds() < STARTED_SECONDS
         || master.info().replicas().size() < replicas;
-  }
-
-  /** Only a leader can keep a replica with newer data from copying the master. */
-  private static boolean endangers(NodeReport master, Registers surveyed) {
-    return surveyed.where(node -> !node.info().master()).stream()
-        .anyMatch(
-            node -> BootRule.isAhead(node.address(), node.info(), master.address(), master.info()));
   }
 
   /** Why a candidate that has seized no election state must not found a group; empty if it may. */

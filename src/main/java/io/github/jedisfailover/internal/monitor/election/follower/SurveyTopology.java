@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.managers.ManagerRule;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.EndangeredReplicas;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -195,7 +196,8 @@ final class SurveyTopology {
 
   /**
    * A master without replicas may be left over from a failover that was not committed, or may have
-   * been replaced by a node that does not answer.
+   * been replaced by a node that does not answer. With durable writes, a master that has lost some
+   * must not serve either.
    */
   private boolean isOrphan(NodeReport node) {
     boolean promoted = !node.info().data().former().isEmpty();
@@ -206,6 +208,8 @@ final class SurveyTopology {
         context.seeds().stream()
             .anyMatch(seed -> AbsenceCause.of(survey.failure(seed)) == AbsenceCause.SCRIPT);
     return unrelated
+        || context.wish().among(context.seeds().size()) > 0
+            && EndangeredReplicas.anyIsAhead(node, registers)
         || node.info().replicas().isEmpty()
             && (promoted
                 || hidden

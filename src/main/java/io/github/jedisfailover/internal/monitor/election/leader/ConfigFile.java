@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.context.SaveHistory;
 import io.github.jedisfailover.internal.monitor.election.context.SaveHistory.Content;
 import io.github.jedisfailover.internal.monitor.election.register.DecisiveState;
+import io.github.jedisfailover.internal.monitor.election.register.FirstRewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
@@ -26,7 +26,7 @@ final class ConfigFile {
 
   private final Context context;
   private final NodeChannel channel;
-  private final InfoReport info;
+  private final NodeReport seized;
   private final SaveHistory history;
 
   /** The node's register, once it has run all commands that were sent. */
@@ -34,6 +34,9 @@ final class ConfigFile {
 
   /** Without {@link Permission#ALLOWED}, this content needs no further attempt. */
   private @Nullable Content handled;
+
+  /** Whether the first rewrite waits by {@link FirstRewriteRule}. */
+  private boolean deferred;
 
   private boolean lastWriteSaved;
 
@@ -51,7 +54,7 @@ final class ConfigFile {
   ConfigFile(Context context, NodeChannel channel, NodeReport node) {
     this.context = context;
     this.channel = channel;
-    info = node.info();
+    seized = node;
     history = context.saveHistory(node.runId());
     held = node.register();
     proof = SaveProof.heldBy(node).orElse(null);
@@ -159,8 +162,10 @@ final class ConfigFile {
   /**
    * Saves changed labels, and retries a rewrite that has failed or got no reply. With {@link
    * Permission#ALLOWED} it also saves after a takeover, unless the node holds a {@link SaveProof}.
+   *
+   * @param mayWait see {@link FirstRewriteRule#mayWait}
    */
-  void maintain() {
+  void maintain(boolean mayWait) {
     if (permission() == Permission.FORBIDDEN) {
       return;
     }
@@ -175,9 +180,13 @@ final class ConfigFile {
       rewrite(); // The next deployment would otherwise stall a replica that serves reads by then.
     } else if (retries || changed && (permission() == Permission.ALLOWED || isRewritable())) {
       rewrite();
-    } else if (changed) {
+    } else if (deferred && !mayWait) {
+      deferred = false;
       handled = content;
-      rewriteIfSafe();
+      rewriteIfSafe(this::rewriteUnlessForbidden);
+    } else if (changed && !deferred) {
+      handled = content;
+      rewriteIfSafe(mayWait ? this::deferIfRoleIsFixed : this::rewriteUnlessForbidden);
     }
   }
 
@@ -200,8 +209,20 @@ final class ConfigFile {
     }
   }
 
+  private void deferIfRoleIsFixed() {
+    channel.send(
+        List.of(FirstRewriteRule.QUERY),
+        replies -> {
+          deferred = FirstRewriteRule.hasFixedRole(seized, replies.get(0));
+          if (!deferred) {
+            rewriteUnlessForbidden();
+          }
+        });
+  }
+
   private void noteAttempt() {
     handled = null;
+    deferred = false;
     withdrawProof();
     unansweredRewrites++;
     history.noteAttempt(Content.of(held), context.now());
@@ -217,7 +238,7 @@ final class ConfigFile {
     String error = NodeChannel.error(replies.subList(0, 1));
     if (error.isEmpty() && change == fileChanges) {
       proof =
-          SaveProof.ofRewrite(info.runId(), replies.subList(1, replies.size()))
+          SaveProof.ofRewrite(seized.runId(), replies.subList(1, replies.size()))
               .filter(saved -> saved.covers(held))
               .orElse(null);
     }
@@ -264,24 +285,25 @@ final class ConfigFile {
    * A rewrite adds the modules and the ACL users to the file. If they came from the command line or
    * an included file, they are then declared twice, and the server cannot restart.
    */
-  private void rewriteIfSafe() {
-    if (info.rewritesModules()) {
+  private void rewriteIfSafe(Runnable rewrite) {
+    if (seized.info().rewritesModules()) {
       warn("modules");
       return;
     }
     channel.send(
         List.of(List.of("CONFIG", "GET", "aclfile"), NodeReport.CLIENT_ID),
         replies -> {
-          if (NodeReport.setting(replies.get(0)).orElse("").isEmpty() && info.hasConfigFile()) {
-            rewriteWithoutUsers(replies.get(1).toString());
+          if (NodeReport.setting(replies.get(0)).orElse("").isEmpty()
+              && seized.info().hasConfigFile()) {
+            rewriteWithoutUsers(replies.get(1).toString(), rewrite);
           } else {
-            rewriteUnlessForbidden();
+            rewrite.run();
           }
         });
   }
 
   /** A named user proves that users are declared, and its denied ACL LIST would be logged. */
-  private void rewriteWithoutUsers(String clientId) {
+  private void rewriteWithoutUsers(String clientId, Runnable rewrite) {
     channel.send(
         List.of(List.of("CLIENT", "LIST", "ID", clientId)),
         own -> {
@@ -293,7 +315,7 @@ final class ConfigFile {
               List.of(List.of("ACL", "LIST"), List.of("CONFIG", "GET", "requirepass")),
               replies -> {
                 if (RewriteRule.hasOnlyBuiltInUser(replies.get(0), replies.get(1))) {
-                  rewriteUnlessForbidden();
+                  rewrite.run();
                 } else {
                   warn("ACL users");
                 }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.identity.LabelRule;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.FirstRewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -113,11 +114,18 @@ final class NodeLabels {
         : record.withLabels(List.of());
   }
 
-  /** Each file gets all entries, because any of them can be the newest after a cold start. */
+  /**
+   * Each file gets all entries, because any of them can be the newest after a cold start. With
+   * another {@code whenUncertain} than the default, that start also needs the record itself.
+   */
   void saveToConfigFiles(ElectionRecord committed) {
+    boolean mayWait =
+        !context.settings().isStrict()
+            && !context.settings().promotesUncertain()
+            && FirstRewriteRule.mayWait(committed, node -> links.carrier(node).isPresent());
     for (LeaderLink link : accepted(committed)) {
       if (link.hasStored(committed)) {
-        link.seizure().file().maintain();
+        link.seizure().file().maintain(mayWait);
         link.updateProof(committed);
       }
     }

@@ -2,10 +2,12 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.FirstRewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ final class ElectionQuestions {
    * @param leaderKnown whether the node would have shown a leader
    * @param leader the address of the active leader that has written the register
    * @param managed whether a Sentinel or voter subscribes there
+   * @param fixedRole see {@link FirstRewriteRule#hasFixedRole}
    * @param rejected each rejected command with the error code
    */
   record Answer(
@@ -41,6 +44,7 @@ final class ElectionQuestions {
       Optional<String> leader,
       OptionalLong participants,
       boolean managed,
+      boolean fixedRole,
       List<String> rejected) {
     static Answer rejected(NodeAddress node, String error) {
       return new Answer(
@@ -49,6 +53,7 @@ final class ElectionQuestions {
           false,
           Optional.empty(),
           OptionalLong.empty(),
+          false,
           false,
           List.of(error));
     }
@@ -77,7 +82,14 @@ final class ElectionQuestions {
         clients.flatMap(LeaderConnection::activeIn).map(LeaderConnection::address),
         counted ? OptionalLong.of(Long.parseLong(counts.get(1))) : OptionalLong.empty(),
         counted && Long.parseLong(counts.get(3)) > 0,
+        report.filter(this::hasFixedRole).isPresent(),
         List.copyOf(rejected));
+  }
+
+  private boolean hasFixedRole(NodeReport node) {
+    return RewriteRule.permission(node.register()) == RewriteRule.Permission.UNSTATED
+        && FirstRewriteRule.hasFixedRole(
+            node, Connections.ask(connection, Command.INFO, FirstRewriteRule.QUERY.get(1)));
   }
 
   /** Adds the server's own address, if the user may read it. */

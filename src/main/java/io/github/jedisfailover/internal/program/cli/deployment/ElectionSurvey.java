@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.FirstRewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.MasterHistory;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -206,6 +207,9 @@ final class ElectionSurvey {
         stored.copies(),
         stored.downAfterMillis(),
         stored.paused(),
+        own.stream().allMatch(Answer::fixedRole)
+            && FirstRewriteRule.mayWait(
+                stored, node -> own.stream().anyMatch(a -> a.node().equals(located.current(node)))),
         MasterHistory.of(
             own.stream().flatMap(a -> a.report().stream()).map(NodeReport::register).toList(),
             stored));

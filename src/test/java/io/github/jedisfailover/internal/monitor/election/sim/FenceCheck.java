@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -37,8 +38,17 @@ final class FenceCheck {
         connection.node);
   }
 
+  /** Without a term, a client may only detach a replica. */
   void checkOrder(SimConnection connection, long term, Object order) {
     checkHolder(connection, order);
+    if (term == 0) {
+      world.check(
+          order instanceof CoreAction.Detach && !connection.node.isMaster(),
+          "FENCE: %s runs at %s without a leader",
+          order,
+          connection.node);
+      return;
+    }
     long latest = terms.getOrDefault(connection.node, 0L);
     world.check(
         term >= latest || !world.keepsCommits(),

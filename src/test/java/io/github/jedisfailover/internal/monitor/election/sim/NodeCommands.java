@@ -32,7 +32,10 @@ final class NodeCommands {
     return switch (words.get(0)) {
       case "PING" -> "PONG";
       case "ACL" -> List.of("user default on nopass ~* &* +@all");
-      case "INFO" -> text(node.info(), node.runId.equals(node.replication.linkedRunId));
+      case "INFO" ->
+          words.size() > 1
+              ? commandStatistics(node)
+              : text(node.info(), node.runId.equals(node.replication.linkedRunId));
       case "CONFIG" -> config(connection, words);
       case "CLIENT" -> client(connection, words);
       case "PUBSUB" -> countSubscribers(node, words.subList(2, words.size()));
@@ -40,6 +43,13 @@ final class NodeCommands {
       case "SLAVEOF" -> new ElectionInput.ErrorReply("ERR Invalid master port");
       default -> throw new AssertionError("The simulated nodes do not know " + words);
     };
+  }
+
+  /** Servers that start without a role got their first one from an operator. */
+  private String commandStatistics(SimNode node) {
+    return node.hasAssignedRole || world.startsWithoutRole()
+        ? "cmdstat_replicaof:calls=1,failed_calls=0\r\n"
+        : "";
   }
 
   private Object config(SimConnection connection, List<String> words) {

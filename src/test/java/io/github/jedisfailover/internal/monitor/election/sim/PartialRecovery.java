@@ -99,6 +99,16 @@ final class PartialRecovery {
     await(() -> hasLeader(present) || !mustElect(present), "LIVE: %s elect no leader", present);
   }
 
+  /** Unlike {@link #awaitWrites}, this needs no leader. */
+  void awaitAcknowledgedWrites(List<SimNode> present) {
+    world.clock.run(1_000);
+    long before = world.count(Tally.ACKNOWLEDGED_WRITES);
+    await(
+        () -> world.count(Tally.ACKNOWLEDGED_WRITES) > before,
+        "LIVE: %s acknowledge no write",
+        present);
+  }
+
   private long await(BooleanSupplier done, String failure, List<SimNode> present) {
     long start = world.clock.now;
     while (!done.getAsBoolean()) {

@@ -80,6 +80,7 @@ final class Replication {
 
   /** {@code REPLICAOF}; {@code null} stands for {@code NO ONE}. */
   void follow(NodeAddress next) {
+    node.hasAssignedRole = true;
     if (Objects.equals(master, next)) {
       return;
     }

@@ -81,8 +81,13 @@ final class RestartRun implements RandomRun {
     clock.run(100);
     chooseMinority(clock.anyOf(world.nodes));
     away.forEach(node -> faults.kill(node, true));
+    boolean untouchedFiles =
+        world.keepsRoles
+            && !world.startsWithoutRole()
+            && world.nodes.stream().noneMatch(node -> node.setting.contains(SimConfigFile.ALLOWS));
     if (clock.oneIn(2)
         && (world.copies == 0 || away.size() == 1 || !away.contains(world.master()))) {
+      untouchedFiles = false;
       recovery.awaitWrites(present());
       clock.run(clock.between(500, 1_500));
     }
@@ -115,7 +120,11 @@ final class RestartRun implements RandomRun {
       recovery.awaitLeader(present());
     } else if (promised) {
       world.count(Tally.DEMANDED_RECOVERIES, 1);
-      recovery.awaitWrites(present());
+      if (untouchedFiles) {
+        recovery.awaitAcknowledgedWrites(present());
+      } else {
+        recovery.awaitWrites(present());
+      }
       world.check(
           world.master().data.has(replicated),
           "WRITES: %s lacks a write that all disks had",

@@ -26,6 +26,9 @@ final class SimNode extends Host {
   boolean foreign;
   String runId = "";
 
+  /** Whether this process has run {@code REPLICAOF}. */
+  boolean hasAssignedRole;
+
   /** The value of {@link Register#SETTING}. */
   String setting;
 
@@ -90,6 +93,7 @@ final class SimNode extends Host {
     startedAt = clock.now;
     loadingUntil = clock.now + loadingMillis;
     lastClientId = 0;
+    hasAssignedRole = false;
     setting = file.setting;
     world.routes.started(this);
     NodeAddress master = world.startsWithoutRole() ? CoreAction.Detach.NOBODY : file.master;

@@ -1,0 +1,217 @@
+package io.github.jedisfailover.acceptance.election;
+
+import static io.github.jedisfailover.acceptance.election.NodeFiles.awaitLabelsSaved;
+import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.program.cli.Printed;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.testing.Access;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Servers with fixed roles keep their files until a restart needs the election state. */
+class FirstRewriteIT {
+  private static final NodeAddress NOBODY = CoreAction.Detach.NOBODY;
+
+  private final ElectionStage stage =
+      new ElectionStage(Access.password("secret"), FirstRewriteIT::startWithFixedRoles);
+  private final RedisGroup group = stage.group();
+  private final RedisNode master = group.master();
+  private final List<RedisNode> replicas = group.replicas();
+
+  private static RedisGroup startWithFixedRoles(RedisServers servers) {
+    RedisNode first = servers.start();
+    String[] role = {"--replicaof", first.address().host(), Integer.toString(first.port())};
+    RedisGroup started = new RedisGroup(List.of(first, servers.start(role), servers.start(role)));
+    started.awaitInSync(first);
+    return started;
+  }
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  /** Returns once the leader has decided about each file. */
+  private RedisFailoverClient start() {
+    RedisFailoverClient client = stage.client();
+    stage.awaitHealthy(client);
+    client.mset("order", "paid", "cart", "open");
+    client.del("cart");
+    group.awaitReplicated();
+    eventually().until(() -> group.nodes().stream().allMatch(FirstRewriteIT::wasExamined));
+    return client;
+  }
+
+  private static boolean wasExamined(RedisNode node) {
+    return node.calls("acl|list") + node.calls("acl") > 0;
+  }
+
+  private Printed run(String command) {
+    String all = group.nodes().stream().map(Object::toString).collect(Collectors.joining(","));
+    return Printed.here(
+        Map.of("JEDIS_FAILOVER_PASSWORD", "secret"),
+        (command + " --timeout 30s -n " + all).split(" "));
+  }
+
+  /** As with Redis' defaults, it has save points, and waits before it overwrites its replicas. */
+  private void startMaster() {
+    master.start(
+        "--save", "3600", "1", "--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "600");
+  }
+
+  private void allowSynchronization() {
+    eventually()
+        .ignoreExceptions()
+        .until(() -> "OK".equals(master.command("CONFIG", "SET", "repl-diskless-sync-delay", "0")));
+  }
+
+  private static void awaitOrder(RedisFailoverClient client) {
+    eventually().ignoreExceptions().until(() -> "OK".equals(client.set("invoice", "sent")));
+    assertThat(client.mget("order", "cart")).containsExactly("paid", null);
+  }
+
+  @Test
+  void deploymentsChangeNoFile() {
+    start().close();
+    stage.awaitHealthy(start());
+
+    assertThat(run("doctor").out()).contains("members-on-one-host").doesNotContain("state-unsaved");
+    assertThat(group.nodes()).allMatch(node -> node.configuration().isEmpty());
+  }
+
+  @Test
+  void theFirstFailoverSavesAllFiles() {
+    RedisFailoverClient client = start();
+
+    master.kill();
+    awaitOrder(client);
+    master.start();
+
+    stage.awaitHealthy(client);
+    awaitLabelsSaved(group);
+  }
+
+  @Test
+  void aPauseIsSavedAlthoughNoApplicationRuns() {
+    start().close();
+
+    run("pause").ends(Exit.FINE);
+
+    assertThat(group.nodes())
+        .map(node -> NodeFiles.saved(node).record())
+        .allMatch(saved -> saved != null && saved.paused());
+  }
+
+  @Test
+  void aMissingReplicaMakesTheOthersSave() {
+    RedisFailoverClient client = start();
+
+    replicas.get(0).kill();
+    eventually().until(() -> NodeFiles.saved(master).isMarkedSaved());
+    eventually().until(() -> NodeFiles.saved(replicas.get(1)).isMarkedSaved());
+    master.kill();
+    startMaster();
+
+    eventually().until(() -> "master".equals(replicas.get(1).role()));
+    awaitOrder(client);
+  }
+
+  @Test
+  void aRoleFromACommandIsSaved() {
+    replicas.get(0).replicaOf(master);
+
+    start();
+
+    awaitLabelsSaved(group);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"durability, async", "whenUncertain, strict", "whenUncertain, promote"})
+  void otherRulesForRestartsNeedTheSavedState(String setting, String value) {
+    stage.client(Map.of(setting, value));
+
+    awaitLabelsSaved(group);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void allNodesRestartWithoutAnOperator(boolean applicationRuns) {
+    RedisFailoverClient first = start();
+    if (!applicationRuns) {
+      first.close();
+    }
+    group.nodes().forEach(node -> node.command("SAVE"));
+    master.freeze();
+    replicas.forEach(RedisNode::kill);
+    master.kill();
+    group.nodes().forEach(RedisNode::start);
+
+    RedisFailoverClient client = applicationRuns ? first : stage.client();
+
+    awaitOrder(client);
+    stage.awaitHealthy(client);
+  }
+
+  @Test
+  void writesResumeAfterOneOfTwoCrashedReplicasHasReturned() {
+    start().close();
+    replicas.forEach(RedisNode::kill);
+    replicas.get(0).start();
+
+    awaitOrder(stage.client());
+  }
+
+  /** The master cannot vote, so no leader exists that would protect the other replica. */
+  @Test
+  void aMasterThatReturnsEmptyBeforeACrashedReplicaOverwritesNothing() {
+    start().close();
+    replicas.get(0).kill();
+    master.kill();
+    startMaster();
+
+    RedisFailoverClient client = stage.client(Map.of("startTimeout", "0s"));
+    eventually().until(() -> replicas.get(1).isReplicaOf(NOBODY));
+    replicas.get(0).start();
+
+    eventually().until(() -> "master".equals(replicas.get(1).role()));
+    allowSynchronization();
+    awaitOrder(client);
+  }
+
+  @Test
+  void aNewerSnapshotSurvivesAColdStartInWhichOneNodeIsLate() {
+    master.command("SET", "order", "new");
+    master.command("SAVE");
+    start().close();
+    replicas.get(1).command("SAVE");
+    group.nodes().forEach(RedisNode::kill);
+    startMaster();
+    replicas.get(1).start();
+
+    RedisFailoverClient client = stage.client(Map.of("startTimeout", "0s"));
+    eventually().until(() -> replicas.get(1).isReplicaOf(NOBODY));
+    assertThatThrownBy(() -> client.failingFast().get("order")).isInstanceOf(JedisException.class);
+    replicas.get(0).start();
+
+    eventually().until(() -> "master".equals(replicas.get(1).role()));
+    allowSynchronization();
+    awaitOrder(client);
+  }
+}
