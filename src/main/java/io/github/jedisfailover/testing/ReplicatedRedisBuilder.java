@@ -4,6 +4,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.text.Checks;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalArgumentException if out of range
    */
   public ReplicatedRedisBuilder replicas(int number) {
-    this.replicas = inRange("replicas", number, 0, 20);
+    this.replicas = Checks.between("replicas", number, 0, 20);
     return this;
   }
 
@@ -68,7 +69,7 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalArgumentException if out of range
    */
   public ReplicatedRedisBuilder monitors(int number) {
-    this.monitors = inRange("monitors", number, 1, 15);
+    this.monitors = Checks.between("monitors", number, 1, 15);
     return this;
   }
 
@@ -80,7 +81,7 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalArgumentException if out of range
    */
   public ReplicatedRedisBuilder quorum(int votes) {
-    this.quorum = inRange("quorum", votes, 1, 15);
+    this.quorum = Checks.between("quorum", votes, 1, 15);
     return this;
   }
 
@@ -93,7 +94,7 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalArgumentException if out of range
    */
   public ReplicatedRedisBuilder copies(int number) {
-    this.copies = inRange("copies", number, 0, 20);
+    this.copies = Checks.between("copies", number, 0, 20);
     hasCopies = true;
     return this;
   }
@@ -172,8 +173,8 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalArgumentException if out of range
    */
   public ReplicatedRedisBuilder preferredPorts(int firstNode, int firstMonitor) {
-    this.firstNodePort = inRange("firstNode", firstNode, 1024, 65_000);
-    this.firstMonitorPort = inRange("firstMonitor", firstMonitor, 1024, 65_000);
+    this.firstNodePort = Checks.between("firstNode", firstNode, 1024, 65_000);
+    this.firstMonitorPort = Checks.between("firstMonitor", firstMonitor, 1024, 65_000);
     return this;
   }
 
@@ -209,14 +210,6 @@ public final class ReplicatedRedisBuilder {
     return password;
   }
 
-  private static int inRange(String name, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new IllegalArgumentException(
-          name + " must be " + least + ".." + most + ", was " + value);
-    }
-    return value;
-  }
-
   /**
    * Starts servers and monitors and waits until they are ready for a first failover. If a step
    * fails, whatever was started is ended again.
@@ -228,9 +221,9 @@ public final class ReplicatedRedisBuilder {
    * @throws IllegalStateException if there is no redis-server, or it does not start: says why
    */
   public ReplicatedRedis start() {
-    inRange("copies", copies, 0, replicas);
+    Checks.between("copies", copies, 0, replicas);
     if (election == ElectionMode.NODES && replicas > 0) {
-      inRange("replicas with node election", replicas, 2, 20);
+      Checks.between("replicas with node election", replicas, 2, 20);
     }
     Optional<Partition> partition =
         partitions ? Optional.of(Partition.open()) : Optional.<Partition>empty();

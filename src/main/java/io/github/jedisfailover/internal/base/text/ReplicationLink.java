@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.base.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,13 +19,6 @@ public record ReplicationLink(String host, long port, long offset) {
 
   public boolean hasPort() {
     return port > 0 && port <= 65_535;
-  }
-
-  /**
-   * @param reported the addresses that the monitors report as stream readers
-   */
-  public boolean isReader(Set<String> reported) {
-    return !hasPort() || !reported.isEmpty() && reported.contains(address());
   }
 
   public String address() {

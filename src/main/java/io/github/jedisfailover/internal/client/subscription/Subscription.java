@@ -8,7 +8,6 @@ import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.call.Subscribers;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallsInFlight;
 import io.github.jedisfailover.internal.client.pool.PubSubLink;
@@ -416,11 +415,9 @@ public final class Subscription extends Connection implements Subscribers.Movabl
 
   private void connectOnce() {
     tried = context.routes().table().version();
-    try {
-      search.once(BORROW, intent(), turn, (lane, rounds) -> connect(lane));
-    } catch (NotConnectedException e) {
-      log.debug("[{}] no subscription yet", context.config().clientName(), e);
-    }
+    search
+        .once(BORROW, intent(), turn, (lane, rounds) -> connect(lane))
+        .ifPresent(e -> log.debug("[{}] no subscription yet", context.config().clientName(), e));
     attempts++;
     retryAt = context.clock().nanos() + search.pause(attempts).toNanos();
   }

@@ -117,7 +117,7 @@ public class EventsTest {
     s.run(1_100);
     String payload = "slave 10.0.0.2:7000 10.0.0.2 7000 @ mymaster 10.0.0.1 7000";
     assertThat(s.all(RunScript.class))
-        .contains(new RunScript(RunScript.Kind.NOTIFICATION, "/n", List.of("+sdown", payload)))
+        .contains(new RunScript("/n", List.of("+sdown", payload)))
         .noneMatch(r -> r.arguments().get(0).equals("-cmd-link-reconnection"));
     int before = s.all(RunScript.class).size();
     s.now += 5_000;
@@ -135,9 +135,7 @@ public class EventsTest {
     assertThat(s.all(RunScript.class))
         .containsExactly(
             new RunScript(
-                RunScript.Kind.CLIENT_RECONFIG,
-                "/c",
-                List.of(GROUP, "observer", "start", "10.0.0.1", "7000", "10.0.0.2", "7000")));
+                "/c", List.of(GROUP, "observer", "start", "10.0.0.1", "7000", "10.0.0.2", "7000")));
     assertThat(s.payloads("+config-update-from"))
         .containsExactly("sentinel " + "a".repeat(40) + " 10.0.1.2 26379 @ mymaster 10.0.0.1 7000");
     assertThat(s.payloads("+switch-master"))

@@ -120,8 +120,10 @@ public final class ReplicaSigns {
     if (info.master()) {
       reasons.remove(AvoidReason.STALLED);
       progress = null;
+    } else if (info.announced()) {
+      reasons.remove(AvoidReason.HIDDEN);
     } else {
-      set(AvoidReason.HIDDEN, !info.announced());
+      reasons.add(AvoidReason.HIDDEN);
     }
     Progress last = progress;
     if (last != null && info.offset() > last.offset()) {
@@ -185,14 +187,6 @@ public final class ReplicaSigns {
     Progress before = progress;
     if (before != null) {
       progress = new Progress(before.offset(), false, before.at(), 0);
-    }
-  }
-
-  private void set(AvoidReason reason, boolean applies) {
-    if (applies) {
-      reasons.add(reason);
-    } else {
-      reasons.remove(reason);
     }
   }
 }

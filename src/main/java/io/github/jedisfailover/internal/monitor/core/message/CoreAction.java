@@ -115,13 +115,7 @@ public sealed interface CoreAction {
   record KillScript(Target.Redis target, boolean function) implements ToLink {}
 
   /** Runs a program of the operator's; it may fail, and be repeated, without the core's notice. */
-  record RunScript(Kind kind, String path, List<String> arguments) implements Unconditional {
-    /** Which of the two settings it comes from. */
-    public enum Kind {
-      NOTIFICATION,
-      CLIENT_RECONFIG
-    }
-
+  record RunScript(String path, List<String> arguments) implements Unconditional {
     public RunScript {
       arguments = List.copyOf(arguments);
     }

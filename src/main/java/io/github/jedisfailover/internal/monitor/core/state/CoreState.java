@@ -256,13 +256,13 @@ public final class CoreState {
     act(new CoreAction.Report(level, name, text));
     if (group != null && level == CoreAction.Level.WARNING) {
       String script = group.settings.text(MasterOption.NOTIFICATION_SCRIPT);
-      run(CoreAction.RunScript.Kind.NOTIFICATION, script, List.of(name, text));
+      run(script, List.of(name, text));
     }
   }
 
-  private void run(CoreAction.RunScript.Kind kind, String path, List<String> arguments) {
+  private void run(String path, List<String> arguments) {
     if (!path.isEmpty()) {
-      act(new CoreAction.RunScript(kind, path, arguments));
+      act(new CoreAction.RunScript(path, arguments));
     }
   }
 
@@ -271,7 +271,6 @@ public final class CoreState {
     NodeAddress old = names.shown(from);
     NodeAddress next = names.shown(to);
     run(
-        CoreAction.RunScript.Kind.CLIENT_RECONFIG,
         g.settings.text(MasterOption.CLIENT_RECONFIG_SCRIPT),
         List.of(
             g.name(),
