@@ -10,9 +10,6 @@ package io.github.jedisfailover.internal.monitor.wire;
  *     unauthenticated}
  */
 public record RequestLimits(int requestBytes, int arguments, int bulkBytes, String reason) {
-  /** 64 KiB, 64 arguments of 16 KiB. */
-  public static final RequestLimits DEFAULT = of(64 * 1024, 64, 16 * 1024);
-
   private static final int STRANGER_ARGUMENTS = 10;
   private static final int STRANGER_BULK = 16 * 1024;
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.discovery.Opinions.Outlook;
 import io.github.jedisfailover.internal.discovery.observer.ObserverBelief.Finding;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -39,7 +40,8 @@ class ObserverBeliefTest {
           });
 
   private static VoterAnswer says(long epoch, NodeAddress master) {
-    return new VoterAnswer(epoch, master, false, MasterProcess.ANY, List.of());
+    return new VoterAnswer(
+        epoch, master, false, MasterProcess.ANY, List.of(), Outlook.GOOD, "", false);
   }
 
   private Finding find(VoterAnswer... answers) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.AvoidReason;
+import io.github.jedisfailover.internal.discovery.Opinions.Outlook;
 import io.github.jedisfailover.internal.discovery.observer.ObserverRule.Held;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -20,11 +21,13 @@ class ObserverRuleTest {
   private static final NodeAddress THIRD = new NodeAddress("h", 3);
 
   private static VoterAnswer says(long epoch, NodeAddress master) {
-    return new VoterAnswer(epoch, master, false, MasterProcess.ANY, List.of());
+    return new VoterAnswer(
+        epoch, master, false, MasterProcess.ANY, List.of(), Outlook.GOOD, "", false);
   }
 
   private static VoterAnswer sees(VoterAnswer.Replica... replicas) {
-    return new VoterAnswer(1, NEW, false, MasterProcess.ANY, List.of(replicas));
+    return new VoterAnswer(
+        1, NEW, false, MasterProcess.ANY, List.of(replicas), Outlook.GOOD, "", false);
   }
 
   private static NodeAddress believed(List<VoterAnswer> answers, long epoch) {
@@ -127,7 +130,8 @@ class ObserverRuleTest {
   void aLoneVoterIsNotBelievedWhileMostSeeTheVerifiedMasterWell() {
     assertThat(believed(List.of(says(1, NEW), says(99, OLD), says(1, NEW)), held(1, NEW)))
         .isEqualTo(NEW);
-    VoterAnswer down = new VoterAnswer(1, NEW, true, MasterProcess.ANY, List.of());
+    VoterAnswer down =
+        new VoterAnswer(1, NEW, true, MasterProcess.ANY, List.of(), Outlook.GOOD, "", false);
     assertThat(believed(List.of(says(1, NEW), says(99, OLD), down), held(1, NEW)))
         .as("the others see it down")
         .isEqualTo(OLD);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.discovery.Opinions.Outlook;
 import io.github.jedisfailover.internal.discovery.observer.ObserverBelief.Finding;
 import io.github.jedisfailover.internal.discovery.observer.voter.VoterAnswer;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -22,7 +23,8 @@ class UsableProcessTest {
   private final ObserverBelief belief = new ObserverBelief(3, MonotonicClock.SYSTEM);
 
   private static VoterAnswer says(MasterProcess process) {
-    return new VoterAnswer(1, new NodeAddress("h", 1), false, process, List.of());
+    return new VoterAnswer(
+        1, new NodeAddress("h", 1), false, process, List.of(), Outlook.GOOD, "", false);
   }
 
   private Optional<TopologySnapshot> ask(MasterProcess... said) {

@@ -30,7 +30,8 @@ class GroupIsolationTest {
     Script s = g.script;
     s.reportMaster.add(OTHER_MASTER);
     s.silent.addAll(List.of(PEER_1, PEER_2));
-    s.give(new CoreInput.Watch(new MasterSettings(OTHER, 2), OTHER_MASTER, List.of()));
+    s.give(
+        new CoreInput.Watch(new MasterSettings(OTHER, 2), OTHER_MASTER, List.of(), true, Map.of()));
     g.run(950);
     s.now += 75;
     s.silent.clear();

@@ -34,7 +34,9 @@ class MasterWatchedByNameTest {
         new CoreInput.Watch(
             TestGroup.SETTINGS.with(MasterOption.QUORUM, 1),
             NAME,
-            List.of(NAME, REPLICA_1, REPLICA_2)));
+            List.of(NAME, REPLICA_1, REPLICA_2),
+            true,
+            Map.of()));
     s.run(2_500);
   }
 

@@ -20,6 +20,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -51,7 +52,7 @@ class ProcessRuleTest {
 
   private void watch(boolean certain) {
     MasterSettings settings = new MasterSettings(GROUP, 2, 1_000, 5_000, 1);
-    give(new CoreInput.Watch(settings, MASTER, List.of(REPLICA_1), certain));
+    give(new CoreInput.Watch(settings, MASTER, List.of(REPLICA_1), certain, Map.of()));
     give(new CoreInput.LinkDown(Script.peer(PEER_1), "refused"));
     give(new CoreInput.LinkDown(Script.peer(PEER_2), "refused"));
     give(new CoreInput.LinkUp(redis(REPLICA_1)));

@@ -122,7 +122,7 @@ public final class Script {
       NodeAddress... seeds) {
     reportMaster.addAll(List.of(seeds));
     core = new SentinelCore("me", ME, voters, stored, remembers, Departures.ALL, 1);
-    give(new CoreInput.Watch(settings, MASTER, List.of(seeds)));
+    give(new CoreInput.Watch(settings, MASTER, List.of(seeds), true, Map.of()));
     run(500);
   }
 

@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RespCodecTest {
-  private final RespCodec codec = new RespCodec(RequestLimits.DEFAULT);
+  private static final RequestLimits LIMITS = RequestLimits.of(64 * 1024, 64, 16 * 1024);
+
+  private final RespCodec codec = new RespCodec(LIMITS);
 
   private void feed(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
@@ -43,7 +45,7 @@ class RespCodecTest {
   void readsTheSameWhereverTheBytesAreCut() {
     String bytes = "*3\r\n$3\r\nfoo\r\n$0\r\n\r\n$4\r\n\r\n\r\n\r\nPING a\r\n";
     for (int cut = 0; cut <= bytes.length(); cut++) {
-      RespCodec fresh = new RespCodec(RequestLimits.DEFAULT);
+      RespCodec fresh = new RespCodec(LIMITS);
       List<List<String>> read = new ArrayList<>();
       for (String part : List.of(bytes.substring(0, cut), bytes.substring(cut))) {
         fresh.feed(part.getBytes(ISO_8859_1), 0, part.length());
@@ -109,7 +111,7 @@ class RespCodecTest {
 
   @Test
   void strangersMaySendLess() {
-    codec.limit(RequestLimits.DEFAULT.beforeLogin());
+    codec.limit(LIMITS.beforeLogin());
     feed("*11\r\n");
     assertThatThrownBy(codec::next).hasMessage("Protocol error: unauthenticated multibulk length");
     RespCodec wide = new RespCodec(RequestLimits.of(1_000_000, 100, 250_000).beforeLogin());
@@ -120,7 +122,7 @@ class RespCodecTest {
 
   @Test
   void refusesAnEndlessInlineLine() {
-    feed("x".repeat(RequestLimits.DEFAULT.bulkBytes() + 1));
+    feed("x".repeat(LIMITS.bulkBytes() + 1));
     assertThatThrownBy(codec::next).isInstanceOf(RespProtocolException.class);
   }
 
@@ -145,7 +147,7 @@ class RespCodecTest {
         .run(
             seed -> {
               Random random = new Random(seed);
-              RespCodec fuzzed = new RespCodec(RequestLimits.DEFAULT);
+              RespCodec fuzzed = new RespCodec(LIMITS);
               try {
                 for (int i = 0; i < 40; i++) {
                   byte[] bytes = new byte[1 + random.nextInt(8_000)];
@@ -160,8 +162,7 @@ class RespCodecTest {
               } catch (RespProtocolException expected) {
                 assertThat(expected).hasMessageStartingWith("Protocol error");
               }
-              assertThat(fuzzed.capacity())
-                  .isLessThanOrEqualTo(4 * RequestLimits.DEFAULT.requestBytes());
+              assertThat(fuzzed.capacity()).isLessThanOrEqualTo(4 * LIMITS.requestBytes());
             });
   }
 

@@ -75,11 +75,6 @@ final class WaitingLine {
     }
   }
 
-  /** As the other one, for those whom nothing keeps from waiting. */
-  Duration enter(Duration maxWait) throws InterruptedException {
-    return enter(maxWait, null);
-  }
-
   /**
    * Takes a place; {@link #leave} gives it back.
    *

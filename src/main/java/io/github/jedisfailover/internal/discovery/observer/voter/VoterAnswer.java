@@ -26,16 +26,6 @@ public record VoterAnswer(
     Opinions.Outlook outlook,
     String votesWithheld,
     boolean masterDiverged) {
-  /** Of a voter that foresees no trouble. */
-  public VoterAnswer(
-      long configEpoch,
-      NodeAddress master,
-      boolean masterDown,
-      MasterProcess process,
-      List<Replica> replicas) {
-    this(configEpoch, master, masterDown, process, replicas, Opinions.Outlook.GOOD, "", false);
-  }
-
   public VoterAnswer {
     replicas = List.copyOf(replicas);
   }

@@ -49,15 +49,6 @@ public sealed interface CoreInput {
       seeds = List.copyOf(seeds);
       names = Map.copyOf(names);
     }
-
-    public Watch(
-        MasterSettings settings, NodeAddress master, List<NodeAddress> seeds, boolean certain) {
-      this(settings, master, seeds, certain, Map.of());
-    }
-
-    public Watch(MasterSettings settings, NodeAddress master, List<NodeAddress> seeds) {
-      this(settings, master, seeds, true);
-    }
   }
 
   /**

@@ -32,21 +32,22 @@ class WaitingLineTest {
   @Test
   void whoFindsAPlaceHasAllItsTimeLeft() throws Exception {
     WaitingLine line = new WaitingLine(2, MonotonicClock.SYSTEM);
-    assertThat(line.enter(Duration.ofSeconds(7))).isEqualTo(Duration.ofSeconds(7));
-    assertThat(line.enter(Duration.ZERO)).isEqualTo(Duration.ZERO);
-    assertThatThrownBy(() -> line.enter(Duration.ZERO)).isInstanceOf(NoSuchElementException.class);
-    assertThatThrownBy(() -> line.enter(Duration.ofMillis(50)))
+    assertThat(line.enter(Duration.ofSeconds(7), null)).isEqualTo(Duration.ofSeconds(7));
+    assertThat(line.enter(Duration.ZERO, null)).isEqualTo(Duration.ZERO);
+    assertThatThrownBy(() -> line.enter(Duration.ZERO, null))
+        .isInstanceOf(NoSuchElementException.class);
+    assertThatThrownBy(() -> line.enter(Duration.ofMillis(50), null))
         .isInstanceOf(NoSuchElementException.class)
         .hasMessageContaining("50 ms");
     line.leave();
-    assertThat(line.enter(Duration.ZERO)).isEqualTo(Duration.ZERO);
+    assertThat(line.enter(Duration.ZERO, null)).isEqualTo(Duration.ZERO);
   }
 
   /** The place becomes free because its holder has timed out at a frozen master. */
   @Test
   void aWaiterThatNoLongerNeedsItsPlacePassesItOn() throws Exception {
     WaitingLine line = new WaitingLine(1, MonotonicClock.SYSTEM);
-    line.enter(Duration.ZERO);
+    line.enter(Duration.ZERO, null);
     AtomicBoolean worth = new AtomicBoolean(true);
     threads.start(
         "holder",
@@ -58,7 +59,7 @@ class WaitingLineTest {
 
     assertThatThrownBy(() -> line.enter(FOR_EVER, worth::get))
         .isInstanceOf(NoSuchElementException.class);
-    line.enter(Duration.ofSeconds(10));
+    line.enter(Duration.ofSeconds(10), null);
   }
 
   /** The waiter's own check runs while it counts as having waited for long. */
@@ -84,7 +85,7 @@ class WaitingLineTest {
     line.release(9);
 
     for (int i = 0; i < 8; i++) {
-      line.enter(Duration.ZERO);
+      line.enter(Duration.ZERO, null);
     }
     mayResume.set(true);
     assertThat(waiter.get()).isEqualTo(FOR_EVER);
@@ -94,13 +95,13 @@ class WaitingLineTest {
   void aLineWithoutLimitLetsEverybodyIn() throws Exception {
     WaitingLine line = new WaitingLine(-1, MonotonicClock.SYSTEM);
     line.dissolve();
-    assertThat(line.enter(FOR_EVER)).isEqualTo(FOR_EVER);
+    assertThat(line.enter(FOR_EVER, null)).isEqualTo(FOR_EVER);
   }
 
   @Test
   void thoseThatWaitAreLetInInTheOrderInWhichTheyCame() throws Exception {
     WaitingLine line = new WaitingLine(1, MonotonicClock.SYSTEM);
-    line.enter(FOR_EVER);
+    line.enter(FOR_EVER, null);
     List<Integer> order = new CopyOnWriteArrayList<>();
     for (int i = 0; i < 30; i++) {
       int number = i;
@@ -121,7 +122,7 @@ class WaitingLineTest {
   @Test
   void whoIsInterruptedLeavesTheLine() throws Exception {
     WaitingLine line = new WaitingLine(1, MonotonicClock.SYSTEM);
-    line.enter(FOR_EVER);
+    line.enter(FOR_EVER, null);
     AtomicBoolean interrupted = new AtomicBoolean();
     Thread waiter =
         threads.start(
@@ -135,7 +136,7 @@ class WaitingLineTest {
     waiter.join(Waits.DEFAULT.toMillis());
     assertThat(interrupted).isTrue();
     line.leave();
-    assertThat(line.enter(Duration.ZERO)).isZero();
+    assertThat(line.enter(Duration.ZERO, null)).isZero();
   }
 
   @Test
@@ -143,16 +144,17 @@ class WaitingLineTest {
     WaitingLine line = new WaitingLine(2, MonotonicClock.SYSTEM);
     line.resize(3);
     for (int i = 0; i < 3; i++) {
-      line.enter(Duration.ZERO);
+      line.enter(Duration.ZERO, null);
     }
     line.resize(1);
     line.leave();
     line.leave();
-    assertThatThrownBy(() -> line.enter(Duration.ZERO)).isInstanceOf(NoSuchElementException.class);
+    assertThatThrownBy(() -> line.enter(Duration.ZERO, null))
+        .isInstanceOf(NoSuchElementException.class);
     line.leave();
-    line.enter(Duration.ZERO);
+    line.enter(Duration.ZERO, null);
     line.resize(-1);
-    assertThat(line.enter(FOR_EVER)).isEqualTo(FOR_EVER);
+    assertThat(line.enter(FOR_EVER, null)).isEqualTo(FOR_EVER);
   }
 
   /** One that comes back at once, again and again, is quicker than any that is woken. */
@@ -170,7 +172,7 @@ class WaitingLineTest {
               }
             });
     for (int i = 0; i < 20; i++) {
-      assertThat(line.enter(Duration.ofSeconds(20))).isPositive();
+      assertThat(line.enter(Duration.ofSeconds(20), null)).isPositive();
       line.leave();
     }
     stop.set(true);
@@ -223,7 +225,7 @@ class WaitingLineTest {
 
   private static void enter(WaitingLine line) {
     try {
-      line.enter(FOR_EVER);
+      line.enter(FOR_EVER, null);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

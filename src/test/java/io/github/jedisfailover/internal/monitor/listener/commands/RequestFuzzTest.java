@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("random")
 class RequestFuzzTest {
-  private static final RequestLimits LIMITS = RequestLimits.DEFAULT;
+  private static final RequestLimits LIMITS = RequestLimits.of(64 * 1024, 64, 16 * 1024);
   private static final String ALPHABET = "*$:+-0123456789\r\n\r\n\"'\\x PING\0\u00ff";
   private static final List<String> WORDS =
       List.of(
