@@ -296,7 +296,8 @@ class StartupErrorsIT {
 
     assertThat(startFailure(builder(mode, one, two).startTimeout(SHORT)))
         .contains(one + ": a master", two + ": a master")
-        .contains("Make all but one of them replicas with REPLICAOF");
+        .contains(
+            "If they are shards, build one client for each", "REPLICAOF, which deletes their data");
   }
 
   @ParameterizedTest

@@ -14,7 +14,7 @@ public enum AvoidReason {
   DIVERGED(
       "diverged",
       "has rejected a replicated command, so its data may differ from the master's",
-      "First find the command in its log, after '== CRITICAL =='. Only if the error was harmless, run CONFIG RESETSTAT on it. Otherwise correct its configuration, and force a full synchronization: stop it, delete its RDB and AOF files, and start it. A plain restart keeps the wrong data"),
+      "First find the command in its log, after '== CRITICAL =='. Only if the error was harmless, run CONFIG RESETSTAT on it. Otherwise correct its configuration, and force a full synchronization, which replaces its data with the master's: stop it, delete its RDB and AOF files, and start it. A plain restart keeps the wrong data"),
   /** Changes no route. Earlier releases ignore its word. */
   DIVERGED_MASTER(
       "diverged-master",

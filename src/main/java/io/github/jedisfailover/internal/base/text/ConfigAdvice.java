@@ -9,5 +9,9 @@ public final class ConfigAdvice {
   public static final String PERMANENT =
       ", and make the same change in redis.conf so that it survives a restart";
 
+  /** The sentence for each advice that can turn {@code appendonly} on. */
+  public static final String AWAIT_APPEND_ONLY_FILE =
+      "Do not restart a server before it has written the append-only file, because it would start empty.";
+
   private ConfigAdvice() {}
 }

@@ -209,7 +209,7 @@ final class HealthRule {
       degraded.add(
           "Master "
               + master
-              + " rejects writes (OOM), because it has reached maxmemory. Delete keys, raise maxmemory or change maxmemory-policy.");
+              + " rejects writes (OOM), because it has reached maxmemory. Raise maxmemory, delete keys, or choose a maxmemory-policy that deletes them.");
     }
     if (checked.writeErrors().contains(ServerError.MISCONF)) {
       degraded.add(
@@ -297,8 +297,7 @@ final class HealthRule {
     }
     boolean needsVoters = !seen.opinions().electedByNodes();
     if (needsVoters && seen.opinions().voters().isEmpty()) {
-      return "No monitor is known that could replace it. Restart the master, or promote"
-          + " a replica manually.";
+      return "No monitor is known that could replace it. Restart the master, or promote a replica manually. A master that restarts without its data deletes the replicas' data too.";
     }
     if (needsVoters && voting(seen.opinions()) < needed(seen.opinions())) {
       boolean canSettle =

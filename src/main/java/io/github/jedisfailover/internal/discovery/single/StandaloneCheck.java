@@ -76,7 +76,7 @@ final class StandaloneCheck {
           ? found
               + " and denies PUBSUB NUMSUB, which would show its monitors. "
               + LIST_ALL
-              + ". If the replicas serve a backup or a migration, grant +pubsub|numsub to the Redis user and restart the client"
+              + ". If the replicas serve a backup or a migration, enable the command, grant +pubsub|numsub to the Redis user and restart the client"
           : "";
     }
     return ElectionChannels.showsManager(counts.get())

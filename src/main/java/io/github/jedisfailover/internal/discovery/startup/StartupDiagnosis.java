@@ -182,7 +182,8 @@ public final class StartupDiagnosis {
       advice.add("Check the addresses in 'nodes' and that Redis is running");
     }
     if (masters() > 1 && count(monitors, State.MASTER) == 0) {
-      advice.add("Several nodes are masters. Make all but one of them replicas with REPLICAOF");
+      advice.add(
+          "Several nodes are masters. If they are shards, build one client for each. Otherwise make all but one of them replicas with REPLICAOF, which deletes their data");
     }
     return advice.stream().distinct().toList();
   }

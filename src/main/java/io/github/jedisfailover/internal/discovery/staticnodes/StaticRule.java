@@ -148,7 +148,7 @@ final class StaticRule {
             + known.master()
             + ", but other nodes are masters too: "
             + others
-            + ". Make them replicas with REPLICAOF";
+            + ". If their data may be deleted, make them replicas with REPLICAOF";
   }
 
   /**

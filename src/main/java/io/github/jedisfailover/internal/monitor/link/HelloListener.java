@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.connection.SubscriptionLoop;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
@@ -67,11 +68,13 @@ final class HelloListener extends SubscriptionLoop {
     if (!refusalLogged) {
       refusalLogged = true;
       log.warn(
-          "[{}] Cannot subscribe to the monitors' channel on {}: {}. Grant +subscribe and"
-              + " &__sentinel__:hello to the monitors' user",
+          "[{}] Cannot subscribe to the monitors' channel on {}: {}. {}",
           owner,
           socket,
-          e.getMessage());
+          e.getMessage(),
+          CommandAdvice.forError(
+              e.getMessage(),
+              "Grant +subscribe to the monitors' user. Unless it has all channels (&*), add &__sentinel__:hello"));
     }
   }
 

@@ -54,7 +54,7 @@ record Change(
 
   private String advice() {
     return "promote".equals(command)
-        ? "When it is back, and before clients write to it, run on it: REPLICAOF "
+        ? "When it is back, save any data that only it has, which the next step deletes. Then, before clients write to it, run on it: REPLICAOF "
             + to.host()
             + " "
             + to.port()

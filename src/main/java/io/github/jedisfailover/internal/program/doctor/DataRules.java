@@ -49,8 +49,9 @@ final class DataRules {
             + " data too.",
         "Run CONFIG SET appendonly yes on all nodes"
             + ConfigAdvice.PERMANENT
-            + ". Otherwise disable"
-            + " automatic restarts. This library's monitors replace a master that"
+            + ". "
+            + ConfigAdvice.AWAIT_APPEND_ONLY_FILE
+            + " If the data need not persist, disable automatic restarts. This library's monitors replace a master that"
             + " restarts empty, but Redis Sentinels do not.");
   }
 

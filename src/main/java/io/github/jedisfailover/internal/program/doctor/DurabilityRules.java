@@ -41,8 +41,8 @@ final class DurabilityRules {
             + " failure, but not a power loss on all nodes at once.",
         "If the nodes can fail together, run CONFIG SET appendonly yes and CONFIG SET appendfsync always"
             + ConfigAdvice.PERMANENT
-            + ". Every write then waits for the"
-            + " disk.");
+            + ". Every write then waits for the disk. "
+            + ConfigAdvice.AWAIT_APPEND_ONLY_FILE);
   }
 
   private static boolean isNot(NodeFacts node, String setting, String value) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts.NodeRegister;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts.State;
@@ -155,6 +156,9 @@ final class ElectionRules {
         election.rejected().isEmpty() ? List.of() : nodes,
         Rule.ELECTION_UNSEEN,
         "Node election was checked only in part (" + String.join("; ", election.rejected()) + ").",
-        "Grant +config|get +client|list +pubsub|numsub +subscribe &__jedis_failover__:* to the user.");
+        CommandAdvice.forError(
+                election.rejected().toString(),
+                "Grant +config|get +client|list +pubsub|numsub +subscribe to the user. Unless it has all channels (&*), add &__jedis_failover__:*")
+            + ".");
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
@@ -65,7 +66,9 @@ final class HardeningRules {
         facts.nodes(NodeFacts::ignoresRequirepass),
         Rule.REQUIREPASS_IGNORED,
         "requirepass is not in force, because the ACL rules of the default user take precedence. The server may still accept an old password, or need none.",
-        "If CONFIG REWRITE has added a line that begins with 'user default' to redis.conf, stop the server, delete that line and start it again, one node at a time. If you manage the default user with ACL rules, remove requirepass.");
+        "If CONFIG REWRITE has added a line that begins with 'user default' to redis.conf, delete that line while the server is stopped. "
+            + CommandAdvice.RESTART
+            + ". If you manage the default user with ACL rules, remove requirepass.");
   }
 
   private static Stream<Finding> connections(Facts facts) {
@@ -96,7 +99,8 @@ final class HardeningRules {
         "The node has no append-only file. After a crash, it lacks all writes since its last snapshot.",
         "Run CONFIG SET appendonly yes"
             + ConfigAdvice.PERMANENT
-            + ". Do not restart the server before it has written the append-only file, because it would start empty.");
+            + ". "
+            + ConfigAdvice.AWAIT_APPEND_ONLY_FILE);
   }
 
   private static Stream<Finding> syncDelay(Facts facts) {

@@ -101,9 +101,12 @@ final class LinkRules {
                 + master.get().address()
                 + ". This adds lag, and the monitors do not rely on the replica.",
             replicationAddress(facts, master.get(), replica)
-                .map(to -> "Run REPLICAOF %s %d on the replica.".formatted(to.host(), to.port()))
+                .map(
+                    to ->
+                        "Run REPLICAOF %s %d on the replica. This deletes any data that the master lacks."
+                            .formatted(to.host(), to.port()))
                 .orElse(
-                    "Run REPLICAOF on the replica, with the address at which that server reaches the master.")));
+                    "Run REPLICAOF on the replica, with the address at which that server reaches the master. This deletes any data that the master lacks.")));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What one Redis server said of itself.
@@ -47,16 +48,23 @@ public record NodeFacts(
    *     default user needs; empty if that user cannot be read
    * @param allowsRewrite whether the operator has declared that the server restarts after {@code
    *     CONFIG REWRITE}
+   * @param disabled the commands that the server did not know
    */
   public record Access(
       Optional<Boolean> open,
       OptionalLong watchers,
       Optional<Time> time,
       Optional<Boolean> ignoresRequirepass,
-      boolean allowsRewrite) {
+      boolean allowsRewrite,
+      Set<String> disabled) {
     public static final Access UNKNOWN =
         new Access(
-            Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false);
+            Optional.empty(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Set.of());
   }
 
   /**
@@ -109,6 +117,11 @@ public record NodeFacts(
 
   boolean ignoresRequirepass() {
     return access.ignoresRequirepass().orElse(false);
+  }
+
+  /** Returns whether the server has renamed or disabled this command. */
+  public boolean lacks(String command) {
+    return access.disabled().contains(command);
   }
 
   boolean has(String name, String value) {

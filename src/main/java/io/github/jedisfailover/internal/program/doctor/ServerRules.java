@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.internal.base.text.MasterauthRule;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -156,7 +157,9 @@ final class ServerRules {
                 "The nodes' settings differ: "
                     + String.join("; ", differing)
                     + ". The master's behaviour changes after a failover.",
-                "Set the same values on all nodes with CONFIG SET" + ConfigAdvice.PERMANENT + "."));
+                "Set the same values on all nodes with CONFIG SET"
+                    + ConfigAdvice.PERMANENT
+                    + ". A lower maxmemory or another maxmemory-policy can delete keys. If you enable appendonly, wait for its file: a server that restarts before then starts empty."));
   }
 
   private static Map<String, List<NodeFacts>> by(
@@ -210,25 +213,35 @@ final class ServerRules {
   }
 
   private static Stream<Finding> kept(Facts facts) {
-    return Stream.concat(
-        Finding.ifAny(
-            // Who hides the settings, as managed services do, keeps them in another way.
-            facts.nodes(
-                n ->
-                    !n.config().isEmpty()
-                        && n.info().fields().containsKey("config_file")
-                        && n.info().field("config_file").isEmpty()),
-            Rule.CONFIG_NOT_KEPT,
-            "Redis runs without a configuration file. A restart discards CONFIG SET and"
-                + " REPLICAOF, so a former master comes back as a master.",
-            "Start redis-server with a writable configuration file. Load any modules in that file, not with --loadmodule."),
-        Finding.ifAny(
-            facts.nodes(n -> n.config().isEmpty()),
-            Rule.SETTINGS_UNSEEN,
-            "CONFIG GET was rejected, so most checks were skipped.",
-            "Authenticate as a user with +config|get and +acl|getuser. On a managed"
-                + " service, check persistence and min-replicas-to-write in the provider's"
-                + " settings."));
+    return Stream.of(
+            Finding.ifAny(
+                // Who hides the settings, as managed services do, keeps them in another way.
+                facts.nodes(
+                    n ->
+                        !n.config().isEmpty()
+                            && n.info().fields().containsKey("config_file")
+                            && n.info().field("config_file").isEmpty()),
+                Rule.CONFIG_NOT_KEPT,
+                "Redis runs without a configuration file. A restart discards CONFIG SET and"
+                    + " REPLICAOF, so a former master comes back as a master.",
+                "Start redis-server with a writable configuration file. Load any modules in that file, not with --loadmodule. "
+                    + CommandAdvice.RESTART
+                    + "."),
+            Finding.ifAny(
+                facts.nodes(n -> n.config().isEmpty() && !n.lacks("CONFIG")),
+                Rule.SETTINGS_UNSEEN,
+                "CONFIG GET was rejected, so most checks were skipped.",
+                "Authenticate as a user with +config|get and +acl|getuser. On a managed"
+                    + " service, check persistence and min-replicas-to-write in the provider's"
+                    + " settings."),
+            Finding.ifAny(
+                facts.nodes(n -> n.lacks("CONFIG")),
+                Rule.SETTINGS_UNSEEN,
+                "CONFIG is renamed or disabled, so most checks were skipped. Node election needs it, or its new name in the clients' renameCommand.",
+                "Remove its rename-command line, and restrict the command with ACL users instead. "
+                    + CommandAdvice.RESTART
+                    + ". On a managed service, check persistence and min-replicas-to-write in the provider's settings."))
+        .flatMap(s -> s);
   }
 
   /** No command shows whether a module was named in the file or on the command line. */
@@ -269,7 +282,7 @@ final class ServerRules {
         Rule.MAXMEMORY_UNSET,
         "maxmemory is not set. The operating system kills a server that runs out of"
             + " memory, and then the replica that takes over.",
-        "Set maxmemory below the host's memory, and leave room for a fork.");
+        "Set maxmemory below the host's memory, and leave room for a fork. Keep it above used_memory, or the server deletes keys or rejects writes.");
   }
 
   /** Reads do not travel: the master counts only those that it serves itself. */

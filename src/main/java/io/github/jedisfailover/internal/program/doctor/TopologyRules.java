@@ -158,9 +158,9 @@ final class TopologyRules {
             "Several nodes are masters (split brain)."
                 + facts.master().map(m -> " The group's master is " + m.address() + ".").orElse("")
                 + " Writes to any other master are lost when it is demoted.",
-            "Check again: monitors demote a former master within seconds. If both"
+            "If they are shards, check each one separately. Otherwise check again: monitors demote a former master within seconds. If both"
                 + " remain, choose one with jedis-failover settle. Without monitors, run"
-                + " REPLICAOF <host> <port> on the others."));
+                + " REPLICAOF <host> <port> on the others, which deletes their data."));
   }
 
   /** Whether all nodes wait for a role, and none has data or a monitor's record of a master. */
@@ -193,7 +193,7 @@ final class TopologyRules {
               Rule.NO_REPLICA,
               List.of(master.get().address()),
               "The master has no replica, so no failover is possible.",
-              "Start a second server with replicaof set to this master, and a third one for node election. For a development server, use --ignore no-replica,unmonitored."));
+              "Start a second, empty server with replicaof set to this master, and a third one for node election. For a development server, use --ignore no-replica,unmonitored."));
     }
     boolean noCandidate =
         !replicas.isEmpty()
@@ -226,7 +226,10 @@ final class TopologyRules {
                 Rule.UNMONITORED,
                 where,
                 "No monitor watches the master, so there is no automatic failover.",
-                "Start an application with these nodes, or jedis-failover monitor. Their node election needs three Redis servers"
+                (facts.nodes(n -> n.lacks("CONFIG")).isEmpty()
+                        ? ""
+                        : "Node election needs CONFIG, which is renamed or disabled. First enable it, or set renameCommand. ")
+                    + "Start an application with these nodes, or jedis-failover monitor. Their node election needs three Redis servers"
                     + " and no other process. Otherwise run three monitors or Redis Sentinels on three"
                     + " hosts, or be prepared to promote a replica manually. If a managed service handles failover, use"
                     + " --ignore unmonitored.")

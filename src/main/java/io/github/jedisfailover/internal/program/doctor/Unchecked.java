@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.doctor;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -65,27 +66,46 @@ public record Unchecked(String measure, List<String> where, String why) {
                 "node",
                 facts.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList(),
                 "INFO failed, so nothing else was checked."),
-            at(
+            rejected(
+                facts,
                 "server-settings",
-                facts.nodes(n -> n.config().isEmpty()),
+                "CONFIG",
+                n -> n.config().isEmpty(),
                 "CONFIG GET was rejected. The checks of persistence, replication, requirepass and TLS need +config|get."),
-            at(
+            rejected(
+                facts,
                 "default-user",
-                facts.nodes(n -> n.access().ignoresRequirepass().isEmpty()),
+                "ACL",
+                n -> n.access().ignoresRequirepass().isEmpty(),
                 "ACL GETUSER was rejected. Checking that a password is in force needs +acl|getuser."),
             at(
                 "maxclients",
                 facts.nodes(n -> n.info().number("maxclients").isEmpty()),
                 "INFO does not report the limit of connections."),
-            at(
+            rejected(
+                facts,
                 "clocks",
-                facts.nodes(n -> n.access().time().isEmpty()),
+                "TIME",
+                n -> n.access().time().isEmpty(),
                 "TIME was rejected. Comparing the clocks needs +time."),
-            at(
+            rejected(
+                facts,
                 "monitors",
-                facts.nodes(n -> facts.monitors().isEmpty() && n.access().watchers().isEmpty()),
+                "PUBSUB",
+                n -> facts.monitors().isEmpty() && n.access().watchers().isEmpty(),
                 "PUBSUB NUMSUB was rejected. Detecting monitors needs +pubsub|numsub."))
         .flatMap(s -> s);
+  }
+
+  /** Names the missing permission only for the nodes that have the command. */
+  private static Stream<Unchecked> rejected(
+      Facts facts, String measure, String command, Predicate<NodeFacts> skipped, String why) {
+    return Stream.concat(
+        at(measure, facts.nodes(n -> skipped.test(n) && !n.lacks(command)), why),
+        at(
+            measure,
+            facts.nodes(n -> skipped.test(n) && n.lacks(command)),
+            command + " is renamed or disabled."));
   }
 
   private static Stream<Unchecked> group(String measure, String why) {

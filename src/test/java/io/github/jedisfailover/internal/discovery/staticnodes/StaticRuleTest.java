@@ -115,7 +115,7 @@ class StaticRuleTest {
         .isEmpty();
     assertThat(StaticRule.trouble(Map.of(A, master("h1", ""), C, master("h9", "")), OLD))
         .isEqualTo(
-            "the master is a:1, but other nodes are masters too: [c:1]. Make them replicas with REPLICAOF");
+            "the master is a:1, but other nodes are masters too: [c:1]. If their data may be deleted, make them replicas with REPLICAOF");
     assertThat(StaticRule.trouble(Map.of(), Known.NOTHING))
         .isEqualTo("no master is known: none of the nodes can be used");
     assertThat(StaticRule.trouble(Map.of(B, replica("h1", 5, false)), Known.NOTHING))

@@ -259,6 +259,16 @@ class DoctorIT {
     assertThat(rules(nodes)).containsExactly(Rule.ANSWER_REFUSED);
   }
 
+  @Test
+  void aDisabledCommandIsNotTakenForAMissingPermission() {
+    ConnectionOptions options = new ConnectionOptions();
+    options.nodes = servers.start("--rename-command", "CONFIG", "HIDDEN").toString();
+
+    assertThat(findings(options))
+        .anyMatch(finding -> finding.what().contains("CONFIG is renamed or disabled"))
+        .noneMatch(finding -> finding.mend().contains("+config|get"));
+  }
+
   private static List<Rule> rules(ConnectionOptions options) {
     return rules(options, Map.of());
   }

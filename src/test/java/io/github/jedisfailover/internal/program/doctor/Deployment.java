@@ -228,7 +228,8 @@ final class Deployment {
                                 OptionalLong.of(s.watchers),
                                 Optional.of(new NodeFacts.Time(s.aheadMillis, 2)),
                                 s.ignoresRequirepass,
-                                s.allowsRewrite))
+                                s.allowsRewrite,
+                                Set.of()))
                         .asAnnounced()
                     : NodeFacts.silent(NodeAddress.parse(address), s.problem, s.refuses)
                         .asAnnounced()));

@@ -406,6 +406,12 @@ class DoctorTest {
         .allSatisfy(
             finding -> {
               assertThat(finding.mend()).doesNotContainPattern("settle(?! -n " + ONE + " -m shop)");
+              if (finding.mend().matches("(?s).*[Rr]un REPLICAOF (?!NO ONE).*")) {
+                assertThat(finding.mend()).contains("delete");
+              }
+              if (finding.mend().contains("appendonly yes")) {
+                assertThat(finding.mend()).contains("would start empty");
+              }
               if (finding.mend().contains("CONFIG SET")) {
                 boolean temporary = finding.rule() == Rule.WRITES_REFUSED;
                 assertThat(finding.mend())

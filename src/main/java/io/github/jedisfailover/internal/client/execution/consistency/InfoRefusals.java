@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
@@ -65,10 +66,11 @@ public final class InfoRefusals {
     if (warnings.due(clock.millis())) {
       log.warn(
           "[{}] cannot read replication offsets (INFO replication: {}). Reads go to the master for"
-              + " {} s after each write. Grant +info to the Redis user",
+              + " {} s after each write. {}",
           client,
           reason,
-          UNPROVEN_NANOS / 1_000_000_000);
+          UNPROVEN_NANOS / 1_000_000_000,
+          CommandAdvice.forError(reason, "Grant +info to the Redis user"));
     }
   }
 
@@ -77,11 +79,12 @@ public final class InfoRefusals {
     if (warnings.due(clock.millis())) {
       log.warn(
           "[{}] cannot read the replication offset of {} (INFO replication: {}). Reads go to other"
-              + " nodes for {} s after each write. Grant +info to the Redis user",
+              + " nodes for {} s after each write. {}",
           client,
           node,
           reason,
-          UNPROVEN_NANOS / 1_000_000_000);
+          UNPROVEN_NANOS / 1_000_000_000,
+          CommandAdvice.forError(reason, "Grant +info to the Redis user"));
     }
   }
 

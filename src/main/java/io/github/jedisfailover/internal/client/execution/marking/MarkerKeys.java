@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.settings.ResolvedConfig;
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
@@ -143,7 +144,10 @@ public final class MarkerKeys {
       }
       warn(
           ServerError.of(error),
-          "the master rejected INFO (" + error.getMessage() + "). Grant +info");
+          "the master rejected INFO ("
+              + error.getMessage()
+              + "). "
+              + CommandAdvice.forError(error.getMessage(), "Grant +info"));
     }
     return connection.server().identify(infoIn(reply));
   }

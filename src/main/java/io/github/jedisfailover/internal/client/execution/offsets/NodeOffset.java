@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.offsets;
 
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.lag.Position;
@@ -130,8 +131,11 @@ public record NodeOffset(@Nullable Reading reading, @Nullable Failure failure, l
   public String whySilent() {
     if (failure != null) {
       return isDenied()
-          ? "denies INFO (%s). Grant +info to the application's user on every node"
-              .formatted(failure.text())
+          ? "denies INFO (%s). %s"
+              .formatted(
+                  failure.text(),
+                  CommandAdvice.forError(
+                      failure.text(), "Grant +info to the application's user on every node"))
           : "does not respond to this client (" + failure.text() + ")";
     }
     if (reading == null) {

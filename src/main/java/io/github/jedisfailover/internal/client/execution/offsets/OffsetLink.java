@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.lag.Progress;
@@ -353,10 +354,11 @@ public final class OffsetLink implements Runnable {
     endUnsent();
     if (kind == NodeOffset.Failure.Kind.DENIED && !before.isDenied()) {
       log.warn(
-          "[{}] {} denies INFO, so this client cannot confirm that writes are replicated ({}). Grant +info to its user on every node, or set durability to async",
+          "[{}] {} denies INFO, so this client cannot confirm that writes are replicated ({}). {}. If this client may lose writes in a failover, set durability to async instead",
           client,
           node,
-          text);
+          text,
+          CommandAdvice.forError(text, "Grant +info to its user on every node"));
     }
   }
 

@@ -261,7 +261,7 @@ public final class ReadinessRule {
                       : StoredMasterRule.rivals(s, g),
                   shown(g.master()),
                   s.elected
-                      ? "the nodes have lost their latest state in a restart. Make all but one of them replicas"
+                      ? "the nodes have lost their latest state in a restart. Make all but one of them replicas, which deletes their data"
                       : "no majority of the monitors has confirmed it. Start the other monitors",
                   SETTLE));
     }
@@ -353,7 +353,9 @@ public final class ReadinessRule {
     } else if (r.info().priority() == 0) {
       return "Run CONFIG SET replica-priority 100 on " + node + ConfigAdvice.PERMANENT;
     } else if (!ReplicaRule.whyLeftAlone(s, g, r).isEmpty()) {
-      return "Run REPLICAOF on " + node + " unless it belongs to another group";
+      return "Run REPLICAOF on "
+          + node
+          + " if its data may be deleted and it belongs to no other group";
     } else if (r.loads()) {
       return "Wait until " + node + " has loaded its data";
     } else if (r.status(g.record()).isBlank()) {

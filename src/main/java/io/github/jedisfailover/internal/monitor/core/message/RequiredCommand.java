@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,8 +51,14 @@ public enum RequiredCommand {
     boolean one = nodes.size() == 1;
     String subject = (one ? "Node " : "Nodes ") + String.join(", ", nodes);
     return why == Refusal.UNKNOWN
-        ? "%s %s not know %s, so %s. Remove 'rename-command %s' from the Redis configuration and restart, or configure the new name on the monitors (renameCommand, or sentinel rename-command)"
-            .formatted(subject, one ? "does" : "do", command, consequence, command.split(" ")[0])
+        ? "%s %s not know %s, so %s. Remove 'rename-command %s' from the Redis configuration and restart, or configure the new name on the monitors (renameCommand, or sentinel rename-command). %s"
+            .formatted(
+                subject,
+                one ? "does" : "do",
+                command,
+                consequence,
+                command.split(" ")[0],
+                CommandAdvice.RESTART)
         : "%s %s %s to the monitors' user, so %s. Run ACL SETUSER <user> +%s there"
             .formatted(subject, one ? "denies" : "deny", command, consequence, aclRule);
   }

@@ -98,7 +98,7 @@ public final class BootRule {
         "most replicas follow it",
         "several nodes say role master and none has more replicas than the others: "
             + masters
-            + ". Make all but one of them replicas (REPLICAOF)",
+            + ". Unless they are shards, make all but one of them replicas with REPLICAOF, which deletes their data",
         false);
   }
 

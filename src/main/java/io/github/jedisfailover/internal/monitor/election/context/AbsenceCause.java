@@ -21,7 +21,7 @@ public enum AbsenceCause {
       "fatal alert",
       "SSL"),
   SCRIPT(
-      "A script blocks these nodes. Send them SCRIPT KILL or FUNCTION KILL, as running clients do after downAfter. If the script has written, stop them with SHUTDOWN NOSAVE, and start them again",
+      "A script blocks these nodes. Send them SCRIPT KILL or FUNCTION KILL, as running clients do after downAfter. If the script has written, stop them with SHUTDOWN NOSAVE, and start them again. They lose the writes that are neither saved nor replicated",
       "BUSY "),
   REJECTION(
       "Correct the reported problem on these nodes",

@@ -88,7 +88,7 @@ public final class InfoAccess extends NodeAccess {
     if (ServerError.of(error) != ServerError.NOPERM) {
       return PermissionCheck.problem(command, error, login);
     }
-    return "denies %s to this client's user (%s). Run ACL SETUSER <user> +info \"%s\" on every node. On Redis 6.2, grant +info +psubscribe &%s"
+    return "denies %s to this client's user (%s). Run ACL SETUSER <user> +info \"%s\" on every node. On Redis 6.2, grant +info +psubscribe and, unless the user has all channels (&*), &%s"
         .formatted(command, error, ElectionChannels.ACL_SELECTOR, ElectionChannels.HEARTBEAT);
   }
 }

@@ -141,7 +141,7 @@ public final class LeaderlessKills {
     return ServerError.of(reply) == ServerError.NOPERM
         ? "Grant +%s|kill to the monitor's user on every node"
             .formatted(command(kill.cause).toLowerCase(Locale.ROOT))
-        : "If it does not end, stop that node with SHUTDOWN NOSAVE, and start it again";
+        : "If it does not end, stop that node with SHUTDOWN NOSAVE, and start it again. It loses the writes that are neither saved nor replicated";
   }
 
   private static String command(ScriptWatch.Busy busy) {

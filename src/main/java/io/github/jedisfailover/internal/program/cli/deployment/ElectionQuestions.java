@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.FirstRewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -139,7 +140,11 @@ final class ElectionQuestions {
     try {
       return Optional.ofNullable(Connections.reply(connection, command, arguments));
     } catch (JedisDataException e) {
-      rejected.add(command + " " + arguments[0] + ": " + Connections.reason(e).split(" ", 2)[0]);
+      String cause =
+          ServerError.of(e) == ServerError.UNKNOWN_COMMAND
+              ? "unknown command"
+              : Connections.reason(e).split(" ", 2)[0];
+      rejected.add(command + " " + arguments[0] + ": " + cause);
       return Optional.empty();
     }
   }

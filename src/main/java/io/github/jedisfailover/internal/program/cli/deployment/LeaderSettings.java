@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
+import io.github.jedisfailover.internal.base.text.CommandAdvice;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -64,9 +65,14 @@ public final class LeaderSettings {
       } else if (election.stored().isEmpty() && register.state() == ElectionFacts.State.UNKNOWN) {
         throw new ExitException(
             Exit.REFUSED,
-            "The election state of %s cannot be read. Grant these permissions to the user: %s. Unless it has all channels (&*), append %s"
+            "The election state of %s cannot be read. %s"
                 .formatted(
-                    register.node(), ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS));
+                    register.node(),
+                    CommandAdvice.forError(
+                        election.rejected().toString(),
+                        "Grant these permissions to the user: %s. Unless it has all channels (&*), append %s"
+                            .formatted(
+                                ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS))));
       }
     }
     return election;

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.auth.DefaultUser;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +20,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** What a Redis server is asked; nothing that changes it. */
@@ -53,6 +54,7 @@ final class NodeQuestions {
 
   private final Connection connection;
   private final MonotonicClock clock;
+  private final Set<String> disabled = new HashSet<>();
 
   NodeQuestions(Connection connection, MonotonicClock clock) {
     this.connection = connection;
@@ -84,7 +86,8 @@ final class NodeQuestions {
             watchers(),
             time(),
             user.map(u -> settings.filter(u::ignoresRequirepass).isPresent()),
-            settings.filter(NodeQuestions::allowsRewrite).isPresent()));
+            settings.filter(NodeQuestions::allowsRewrite).isPresent(),
+            Set.copyOf(disabled)));
   }
 
   private static boolean allowsRewrite(Object settings) {
@@ -132,10 +135,13 @@ final class NodeQuestions {
   }
 
   /** Empty if the user may not, or the server does not know it. */
-  private Optional<Object> allowed(ProtocolCommand command, String... arguments) {
+  private Optional<Object> allowed(Command command, String... arguments) {
     try {
       return Optional.ofNullable(Connections.reply(connection, command, arguments));
     } catch (JedisDataException e) {
+      if (ServerError.of(e) == ServerError.UNKNOWN_COMMAND) {
+        disabled.add(command.name());
+      }
       return Optional.empty();
     }
   }

@@ -110,6 +110,6 @@ final class SettleRequest {
         + master.host()
         + " "
         + master.port()
-        + " <quorum>";
+        + " <quorum>. This resets the group's options, such as auth-pass, and deletes the data that only other nodes have";
   }
 }
