@@ -22,6 +22,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.base.text.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -376,7 +377,10 @@ class ArchitectureTest {
                 .and(
                     not(
                         belongToAnyOf(
-                            MonotonicClock.class, OptionalModules.class, ServerError.class))))
+                            MonotonicClock.class,
+                            OptionalModules.class,
+                            ServerError.class,
+                            Shown.class))))
         .check(OURS);
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.config;
 
 import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,9 +27,7 @@ final class ReadFromText {
         .findFirst()
         .map(ReadFrom::of)
         .orElseThrow(
-            () ->
-                refused(
-                    "begin with one of " + Arrays.toString(ReadFrom.Order.values()), text, null));
+            () -> refused("begin with one of " + Arrays.toString(ReadFrom.Order.values()), text));
   }
 
   private static ReadFrom add(ReadFrom policy, String option, String text) {
@@ -39,12 +38,11 @@ final class ReadFromText {
         case "subnet" -> policy.inSubnet(value.split("\\+"));
         case "within" -> policy.within(duration(value));
         case "withinbytes" -> policy.withinBytes(Long.parseLong(value));
-        default ->
-            throw refused("have only the options subnet, within and withinBytes", text, null);
+        default -> throw refused("have only the options subnet, within and withinBytes", text);
       };
     } catch (NumberFormatException e) {
       throw refused(
-          "have a duration with its unit for within, and a whole number for withinBytes", text, e);
+          "have a duration with its unit for within, and a whole number for withinBytes", text);
     }
   }
 
@@ -52,7 +50,7 @@ final class ReadFromText {
     return Parsed.duration(value).orElseThrow(() -> new NumberFormatException("no unit"));
   }
 
-  private static IllegalArgumentException refused(String rule, String text, Exception cause) {
-    return new IllegalArgumentException("readFrom must " + rule + ", was '" + text + "'", cause);
+  private static IllegalArgumentException refused(String rule, String text) {
+    return new IllegalArgumentException("readFrom must " + rule + Shown.was(text));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ final class Subnet {
     boolean number = length.matches("\\d{1,3}");
     if (address.isEmpty() || !number || Integer.parseInt(length) > 8 * address.get().length) {
       throw new IllegalArgumentException(
-          "subnet must be a network such as 10.1.0.0/16 or fd00:1::/32, was '" + text + "'");
+          "subnet must be a network such as 10.1.0.0/16 or fd00:1::/32" + Shown.was(text));
     }
     return new Subnet(text.trim(), address.get(), Integer.parseInt(length));
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.topology;
 
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * Host and port of one Redis node or monitor, as given: nothing is resolved here.
@@ -13,22 +14,29 @@ import java.util.Objects;
  * @param port TCP port, 1 to 65535
  */
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
+  /** A name without the separators of a connection string, or the form of an IPv6 address. */
+  private static final Pattern HOST =
+      Pattern.compile("[^:=/?#&;%]+|(?:[\\p{XDigit}.]*:){2,8}[\\p{XDigit}.]*(?:%[^:]+)?");
+
+  private static final Pattern PORT = Pattern.compile("[+-]?\\d{1,9}");
+
   /**
    * Checks the parts.
    *
    * @param host host name or IP address
    * @param port TCP port
-   * @throws IllegalArgumentException if the host is blank or the port is outside 1 to 65535
+   * @throws IllegalArgumentException if the host is blank or contains a space, a comma or an at
+   *     sign, or if the port is outside 1 to 65535
    */
   public NodeAddress {
     Objects.requireNonNull(host, "host");
     host = Ipv6Text.shortest(host.trim().toLowerCase(Locale.ROOT));
-    if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == ',')) {
+    if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == ',' || c == '@')) {
       throw new IllegalArgumentException(
-          "host must be a name or an IP address without spaces or commas, was '" + host + "'");
+          "host must be a name or an IP address without spaces, commas or @");
     }
     if (port < 1 || port > 65535) {
-      throw new IllegalArgumentException("port must be 1..65535, was " + port);
+      throw new IllegalArgumentException("port must be 1..65535");
     }
   }
 
@@ -37,31 +45,28 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
    *
    * @param text the address
    * @return the parsed address
-   * @throws IllegalArgumentException if the text has no port or a part is invalid
+   * @throws IllegalArgumentException if the text has no port or a part is invalid. The message
+   *     never repeats the text, which may contain a password.
    */
   public static NodeAddress parse(String text) {
     Objects.requireNonNull(text, "address");
-    int scheme = text.indexOf("://");
-    if (scheme >= 0) { // with a password in it, perhaps
+    if (text.contains("://") || text.contains("@")) {
       throw new IllegalArgumentException(
-          "address must be host:port, not a URL. Remove "
-              + text.substring(0, scheme).strip()
-              + ":// and everything except the host and port. User, password and TLS are separate settings");
+          "address must be host:port, not a URL. Remove everything except the host and port. User, password and TLS are separate settings");
     }
     int colon = text.lastIndexOf(':');
-    if (colon < 1) {
-      throw new IllegalArgumentException("address must be host:port, was '" + text + "'");
-    }
-    String host = text.substring(0, colon);
+    String host = text.substring(0, Math.max(0, colon)).trim();
     if (host.startsWith("[") && host.endsWith("]")) {
       host = host.substring(1, host.length() - 1);
     }
-    try {
-      return new NodeAddress(host, Integer.parseInt(text.substring(colon + 1).trim()));
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          "address must be host:port with a numeric port, was '" + text + "'", e);
+    if (!HOST.matcher(host).matches()) {
+      throw new IllegalArgumentException("address must be host:port");
     }
+    String port = text.substring(colon + 1).trim();
+    if (!PORT.matcher(port).matches()) {
+      throw new IllegalArgumentException("address must be host:port with a numeric port");
+    }
+    return new NodeAddress(host, Integer.parseInt(port));
   }
 
   // The generated equals and hashCode use method handles, which are slow in a new JVM.

@@ -42,10 +42,10 @@ class AddressListsTest {
           """
           ""                      | nodes must be a comma-separated list without empty entries, but entry 1 is empty
           a:1, b:1,               | nodes must be a comma-separated list without empty entries, but entry 3 is empty
-          a:1, b:x                | nodes: address must be host:port with a numeric port, was 'b:x'
-          a:1 b:1                 | nodes: host must be a name or an IP address without spaces or commas
+          a:1, b:x                | nodes, entry 2: address must be host:port with a numeric port
+          a:1 b:1                 | nodes, entry 1: address must be host:port
           a, a:6379               | nodes must be different addresses
-          redis://u:se,cret@a:1   | nodes: address must be host:port, not a URL
+          redis://u:se,cret@a:1   | nodes, entry 1: address must be host:port, not a URL
           a,,redis://u:secret@a:1 | nodes must be a comma-separated list without empty entries, but entry 2 is empty
           """)
   void anInvalidListIsRejectedWithoutItsPassword(String list, String message) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class CompatibilitySetting {
       default ->
           throw new WrongSettingException(
               new IllegalArgumentException(
-                  PROPERTY + " must be jedis or lettuce, was '" + value + "'"));
+                  PROPERTY + " must be jedis or lettuce" + Shown.was(value)));
     };
   }
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The library's names and those of the properties: {@code callTimeout}, {@code call-timeout}. */
 final class PropertyNames {
@@ -28,7 +29,7 @@ final class PropertyNames {
   /** Messages of the library begin with the setting that they are about. */
   static Optional<String> settingIn(String message) {
     return NamedSettings.names().stream()
-        .filter(n -> message.startsWith(n + " ") || message.startsWith(n + ":"))
+        .filter(n -> message.matches("(?s)" + Pattern.quote(n) + "[ :,].*"))
         .max(Comparator.comparingInt(String::length));
   }
 }

@@ -59,7 +59,7 @@ record SpringDataDetails(
     if (type == null || details == null) {
       return new SpringDataDetails(Source.PROPERTIES, null, null, null, null, null, bundles);
     }
-    Object server = SpringMembers.STANDALONE.of(details);
+    Object server = serverOf(details);
     return new SpringDataDetails(
         sourceOf(details, beans),
         addressOf(server),
@@ -74,6 +74,19 @@ record SpringDataDetails(
   /** The answer is meaningful only before Boot defines the details for its properties. */
   static boolean areDefinedByApplication(ListableBeanFactory beans) {
     return names(beans).anyMatch(name -> !isServiceConnection(name, beans));
+  }
+
+  /** Boot's error for an invalid URL quotes it with the password, so it is not kept as a cause. */
+  private static @Nullable Object serverOf(Object details) {
+    try {
+      return SpringMembers.STANDALONE.of(details);
+    } catch (RuntimeException e) {
+      if (e.getClass().getSimpleName().endsWith("RedisUrlSyntaxException")) {
+        throw new IllegalArgumentException(
+            "spring.data.redis.url must have the form redis://user:password@host:port/database (rediss for TLS), with the user and the password percent-encoded. Its value is not shown, because it may contain a password");
+      }
+      throw e;
+    }
   }
 
   private static Optional<Class<?>> type() {
@@ -109,5 +122,11 @@ record SpringDataDetails(
         && (factory.containsBeanDefinition(name)
             ? ContainerImageMetadata.isPresent(factory.getBeanDefinition(name))
             : isServiceConnection(name, factory.getParentBeanFactory()));
+  }
+
+  /** Omits the password. */
+  @Override
+  public String toString() {
+    return source.description();
   }
 }

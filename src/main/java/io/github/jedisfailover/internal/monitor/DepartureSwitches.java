@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.SentinelDeparture;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -63,7 +64,7 @@ public final class DepartureSwitches {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "must be '" + ALL + "' or some of " + names() + ", was '" + word + "'"));
+                    "must be '" + ALL + "' or some of " + names() + Shown.was(word)));
   }
 
   private static List<String> names() {

@@ -38,11 +38,11 @@ class SettingMessagesTest {
       textBlock =
           """
       preset | fast | preset must be one of fastFailover, conservative, readHeavy, standard, recommended, was 'fast'
-      nodes | 6379 | nodes: address must be host:port, was '6379'
-      nodes | h1:x | nodes: address must be host:port with a numeric port, was 'h1:x'
-      nodes | h1:0 | nodes: port must be 1..65535, was 0
-      nodes | h1:1,h1:1 | nodes must be different addresses, was [h1:1, h1:1]
-      nodes | h1:1,,h2:1 | nodes must be a comma-separated list without empty entries, was 'h1:1,,h2:1'
+      nodes | 6379 | nodes, entry 1: address must be host:port
+      nodes | h1:x | nodes, entry 1: address must be host:port with a numeric port
+      nodes | h1:0 | nodes, entry 1: port must be 1..65535
+      nodes | h1:1,h1:1 | nodes must be different addresses, but entry 2 repeats entry 1
+      nodes | h1:1,,h2:1 | nodes must be a comma-separated list without empty entries, but entry 2 is empty
       masterName | a b | masterName must be 1..128 printable ASCII characters without spaces or commas, was 'a b'
       clientName | a,b | clientName must be 1..128 printable ASCII characters without spaces or commas, was 'a,b'
       readFrom | slave | readFrom must begin with one of [MASTER, MASTER_PREFERRED, REPLICA, REPLICA_PREFERRED, ANY, LOWEST_LATENCY], was 'slave'
@@ -65,11 +65,11 @@ class SettingMessagesTest {
       connectionTimeout | 0s | connectionTimeout must be 1 ms..3600000 ms, was 0 ms
       socketTimeout | 2h | socketTimeout must be 1 ms..3600000 ms, was 7200000 ms
       blockingSocketTimeout | 2h | blockingSocketTimeout must be 0 ms..3600000 ms, was 7200000 ms
-      addressMap | a:1 | addressMap must be a comma-separated list of announcedHost:port=reachableHost:port, was 'a:1'
-      addressMap | a:1=b | addressMap: address must be host:port, was 'b'
-      addressMap | a:1=b:1,a:1=c:1 | addressMap must be a list of announcedHost:port=reachableHost:port that names each address once, was 'a:1=b:1,a:1=c:1'
-      zones | :1=z | zones: address must be host:port, was ':1'
-      zones | a:1 | zones must be a comma-separated list of host:port=zone, was 'a:1'
+      addressMap | a:1 | addressMap must be a comma-separated list of announcedHost:port=reachableHost:port, but entry 1 has another form
+      addressMap | a:1=b | addressMap: address must be host:port
+      addressMap | a:1=b:1,a:1=c:1 | addressMap must name each address once, but entry 2 repeats one
+      zones | :1=z | zones, entry 1: address must be host:port
+      zones | a:1 | zones must be a comma-separated list of host:port=zone, but entry 1 has another form
       zone | a,b | zone must be a non-empty zone name without commas or equals signs, was 'a,b'
       callTimeout | 999999999999999h | callTimeout must be a duration with its unit, such as 500ms, 2s, 5m, 1h or PT2S, was '999999999999999h'
       tls | yes | tls must be true or false, was 'yes'
@@ -80,9 +80,9 @@ class SettingMessagesTest {
       pool.maxIdle | -1 | pool.maxIdle must be 0..100000, was -1
       pool.maxWait | 2h | pool.maxWait must be 0 ms..3600000 ms, was 7200000 ms
       pool.lifo | 1 | pool.lifo must be true or false, was '1'
-      monitors | ${M} | monitors: address must be host:port, was '${M}'
-      monitors | h:1,h:1 | monitors must be different addresses, was [h:1, h:1]
-      listen | 26379 | listen: address must be host:port, was '26379'
+      monitors | ${M} | monitors, entry 1: address must be host:port
+      monitors | h:1,h:1 | monitors must be different addresses, but entry 2 repeats entry 1
+      listen | 26379 | listen: address must be host:port
       quorum | 16 | quorum must be 1..15, was 16
       downAfter | 99ms | downAfter must be 100 ms..3600000 ms, was 99 ms
       failoverTimeout | 25h | failoverTimeout must be 1000 ms..86400000 ms, was 90000000 ms
@@ -101,7 +101,7 @@ class SettingMessagesTest {
       listener.pubSub.hardBytes | 1 | listener.pubSub.hardBytes must be 1024..268435456, was 1
       listener.pubSub.softBytes | 9999999 | listener.pubSub.softBytes must be 1024..1048576, was 9999999
       listener.pubSub.softTime | 2h | listener.pubSub.softTime must be 0 ms..3600000 ms, was 7200000 ms
-      sentinels | h:1,h:1 | sentinels must be different addresses, was [h:1, h:1]
+      sentinels | h:1,h:1 | sentinels must be different addresses, but entry 2 repeats entry 1
       sentinelTls | on | sentinelTls must be true or false, was 'on'
       subscribeByReadFrom | 1 | subscribeByReadFrom must be true or false, was '1'
       staticNodes | 2 | staticNodes must be true or false, was '2'
@@ -121,10 +121,10 @@ class SettingMessagesTest {
             "nodes must be 1..100, was 0"),
         row(
             () -> FailoverConfig.builder().nodes("a:1", "A:1"),
-            "nodes must be different addresses, was [a:1, a:1]"),
+            "nodes must be different addresses, but entry 2 repeats entry 1"),
         row(
             () -> FailoverConfig.builder().nodes(":1"),
-            "nodes: address must be host:port, was ':1'"),
+            "nodes, entry 1: address must be host:port"),
         row(
             () -> FailoverConfig.builder().masterName(""),
             "masterName must be 1..128 printable ASCII characters without spaces or commas, was"
@@ -164,7 +164,7 @@ class SettingMessagesTest {
             "voters must be 1..15, was 0"),
         row(
             () -> MonitorConfig.builder().voters("a:1", "a:1"),
-            "voters must be different addresses, was [a:1, a:1]"),
+            "voters must be different addresses, but entry 2 repeats entry 1"),
         row(() -> MonitorConfig.builder().quorum(0), "quorum must be 1..15, was 0"),
         row(
             () -> MonitorConfig.builder().voters("a:1").quorum(2).build(),
@@ -202,7 +202,7 @@ class SettingMessagesTest {
             "sentinels must be 1..15 addresses, was 0"),
         row(
             () -> RedisFailover.builder().sentinels("a:1", "a:1"),
-            "sentinels must be different addresses, was [a:1, a:1]"),
+            "sentinels must be different addresses, but entry 2 repeats entry 1"),
         row(
             () -> RedisFailover.builder().staticNodes().build(),
             "nodes must be set to the addresses of the Redis servers"));
@@ -302,17 +302,17 @@ class SettingMessagesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      http://h:1 | the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead of redis for TLS), was http://
+      http://h:1 | the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead of redis for TLS)
       h:1 | the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead of redis for TLS)
       redis+failover://h:x | the URI must list its hosts as host or host:port, but host 1 is neither. The text is not shown because it may be part of the password. Percent-encode the characters @ : / ? # % in the user and the password
-      redis+failover://h:0 | nodes: port must be 1..65535, was 0
+      redis+failover://h:0 | nodes, entry 1: port must be 1..65535
       redis+failover://h/one | the URI must have a database number as its path, or no path. The text is not shown because it may be part of the password. Percent-encode the characters @ : / ? # % in the user and the password
       redis+failover://h/0?readFrom | the URI must have parameters of the form name=value, separated by &. Write %26 for an & in a value
       redis+failover://h/0?readFrom=any&readFrom=any | readFrom is given twice in the URI. Remove one of the values
       redis+failover://h/0?database=1 | database is given twice in the URI. Remove one of the values
       redis+failover://h/0?nodes=g:1 | nodes is given twice in the URI. Remove one of the values
       redis+failover://h/0?readFrom=%4 | readFrom in the URI must have two hexadecimal digits after each %. Write %25 for a percent sign
-      redis+failover://h/0?readForm=any | unknown setting 'readForm', did you mean 'readFrom'?
+      redis+failover://h/0?readForm=any | parameter 1 of the URI is an unknown setting, did you mean 'readFrom'?
       redis+failover://h/0?quorum=0 | quorum must be 1..15, was 0
       """)
   void aWrongUri(String uri, String message) {

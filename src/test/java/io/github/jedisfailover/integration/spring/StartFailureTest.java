@@ -52,11 +52,11 @@ class StartFailureTest {
       delimiter = '|',
       textBlock =
           """
-          call-timeout=2h     | The Jedis Failover configuration is invalid: callTimeout must be 1 ms..3600000 ms, was 7200000 ms; Property: jedis-failover.call-timeout; Value: "2h"; Origin: "jedis-failover.call-timeout" from property source "given"; Correct jedis-failover.call-timeout.
+          call-timeout=2h     | The Jedis Failover configuration is invalid: callTimeout must be 1 ms..3600000 ms, was 7200000 ms; Property: jedis-failover.call-timeout; Origin: "jedis-failover.call-timeout" from property source "given"; Correct jedis-failover.call-timeout.
           nodes=one:1,one:1   | nodes must be different addresses; Property: jedis-failover.nodes
           user=u              | password must be set when user is set; Set jedis-failover.password.
           retry.repeats=never | Property: jedis-failover.retry.repeats
-          preset=fast         | Property: jedis-failover.preset; Value: "fast"; Origin:
+          preset=fast         | Property: jedis-failover.preset; Origin:
           call-timout=2s      | properties are unknown; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
           callTimout=2s       | did you mean jedis-failover.call-timeout?; Origin:
           downAfter=          | nodes must have at least three addresses
@@ -66,12 +66,12 @@ class StartFailureTest {
           pool=8              | properties are unknown; Property: jedis-failover.pool
           down-afer=2s        | did you mean jedis-failover.down-after?; Origin:
           voters=m:1          | Property: jedis-failover.voters, did you mean jedis-failover.monitors?
-          down-after=2        | downAfter must be 100 ms..3600000 ms, was 2 ms; Value: "2"
+          down-after=2        | downAfter must be 100 ms..3600000 ms, was 2 ms
           down-after=2sec     | downAfter must be a duration with its unit; Property: jedis-failover.down-after
           uri=redis://?quorum=0 | quorum must be 1..15, was 0; Correct quorum in jedis-failover.uri.
           monitors=m:0        | Property: jedis-failover.monitors
           election=nodes      | nodes must have at least three addresses; Property: jedis-failover.nodes
-          election=raft       | Property: jedis-failover.election; Value: "raft"
+          election=raft       | Property: jedis-failover.election
           static-nodes=false  | nodes must have at least three addresses
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {

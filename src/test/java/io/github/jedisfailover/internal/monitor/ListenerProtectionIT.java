@@ -86,7 +86,7 @@ class ListenerProtectionIT {
   void aWrongRuleKeepsTheMonitorFromStarting() {
     assertThatThrownBy(() -> start(ListenerConfig.builder().users("w on +nosuch")))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("Error in applying operation '+nosuch'");
+        .hasMessageContaining("users:1: Error in rule ");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.jedis.LoginEcho;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +29,7 @@ class LinkConnection extends Connection {
       if (onBusy != null && ServerError.of(e) == ServerError.BUSY) {
         onBusy.accept(String.valueOf(e.getMessage()));
       }
-      throw e;
+      throw LoginEcho.removedFrom(e);
     }
   }
 }

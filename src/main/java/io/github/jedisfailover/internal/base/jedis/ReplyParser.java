@@ -123,7 +123,7 @@ public final class ReplyParser {
     try {
       return parseLine('-', line);
     } catch (JedisDataException e) {
-      return e;
+      return LoginEcho.removedFrom(e);
     } catch (RuntimeException e) {
       return new JedisDataException(new String(line, StandardCharsets.UTF_8));
     }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,8 @@ final class LoginDraft {
     String name = built.getClientName();
     if (name != null && name.chars().anyMatch(c -> c <= ' ' || c > '~')) {
       throw new IllegalArgumentException(
-          "The connection name (clientName in JedisClientConfig, or spring.data.redis.client-name) must be printable ASCII characters without spaces, was '"
-              + name
-              + "'");
+          "The connection name (clientName in JedisClientConfig, or spring.data.redis.client-name) must be printable ASCII characters without spaces"
+              + Shown.was(name));
     }
     return built;
   }

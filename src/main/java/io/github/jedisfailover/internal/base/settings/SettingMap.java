@@ -38,14 +38,16 @@ public final class SettingMap {
           if (value instanceof Map<?, ?> inner && !PAIRS.contains(name)) {
             flatten(name + ".", inner, flat);
           } else if (flat.putIfAbsent(name, text(name, value)) != null) {
-            throw new IllegalArgumentException(name + " is given twice. Remove one of the values");
+            throw new IllegalArgumentException(
+                NamedSettings.shownName(name) + " is given twice. Remove one of the values");
           }
         });
   }
 
   private static String text(String name, Object value) {
     if (value == null) {
-      throw new IllegalArgumentException(name + " must have a value, was null");
+      throw new IllegalArgumentException(
+          NamedSettings.shownName(name) + " must have a value, was null");
     }
     if (value instanceof Map<?, ?> pairs) {
       return pairs.entrySet().stream()

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.internal.base.text.Addresses;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -73,7 +73,10 @@ public final class SettingUri {
     int query = after.indexOf('?');
     path(query < 0 ? after : after.substring(0, query));
     if (query >= 0 && query + 1 < after.length()) {
-      Arrays.stream(after.substring(query + 1).split("&")).forEach(this::parameter);
+      String[] parameters = after.substring(query + 1).split("&");
+      for (int i = 0; i < parameters.length; i++) {
+        parameter(parameters[i], i + 1);
+      }
     }
   }
 
@@ -82,8 +85,7 @@ public final class SettingUri {
     if (!scheme.matches()) {
       throw new IllegalArgumentException(
           "the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead"
-              + " of redis for TLS)"
-              + (name.matches("[a-z0-9+.-]{1,30}") ? ", was " + name + "://" : ""));
+              + " of redis for TLS)");
     }
     foreign = !"+failover".equals(scheme.group(2));
     sentinels = "-sentinel".equals(scheme.group(2));
@@ -124,7 +126,10 @@ public final class SettingUri {
       for (int i = 0; i < parts.length; i++) {
         parts[i] = node(parts[i], i + 1);
       }
-      values.put(sentinels ? "sentinels" : "nodes", String.join(",", parts));
+      String setting = sentinels ? "sentinels" : "nodes";
+      // A wrong host may be the start of a password, whose rest other errors would show.
+      Addresses.nodes(setting, parts);
+      values.put(setting, String.join(",", parts));
     }
   }
 
@@ -173,7 +178,7 @@ public final class SettingUri {
     }
   }
 
-  private void parameter(String parameter) {
+  private void parameter(String parameter, int number) {
     int equals = parameter.indexOf('=');
     if (equals < 1) {
       throw new IllegalArgumentException(
@@ -182,6 +187,10 @@ public final class SettingUri {
     }
     String name =
         NamedSettings.canonical(decoded("a parameter name", parameter.substring(0, equals)));
+    if (!NamedSettings.names().contains(name)) { // After an & in a password, it is the rest of it.
+      throw NamedSettings.unknown(
+          "parameter " + number + " of the URI is an unknown setting", name);
+    }
     if (name.equals(NAME)) {
       throw new IllegalArgumentException("the URI must not have another URI as a parameter");
     }

@@ -1,13 +1,13 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.internal.base.text.Checks;
 import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 record Text(String name, String value) {
   /** Says the rule and the value. */
   IllegalArgumentException wrong(String rule) {
-    return new IllegalArgumentException(name + " must be " + rule + ", was '" + value + "'");
+    return new IllegalArgumentException(name + " must be " + rule + Shown.was(value));
   }
 
   int number(int min, int max) {
@@ -64,23 +64,11 @@ record Text(String name, String value) {
 
   /** Parts between commas. */
   List<String> list() {
-    List<String> parts = Arrays.stream(value.split(",", -1)).map(String::trim).toList();
-    if (parts.contains("")) {
-      throw wrong("a comma-separated list without empty entries");
-    }
-    return parts;
+    return Addresses.entries(name, value);
   }
 
   NodeAddress address() {
-    return address(value.trim(), NodeAddress::parse);
-  }
-
-  private NodeAddress address(String part, Function<String, NodeAddress> parser) {
-    try {
-      return parser.apply(part);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
+    return Addresses.parseEntry(name, value, NodeAddress::parse);
   }
 
   /**
@@ -92,25 +80,28 @@ record Text(String name, String value) {
     Map<NodeAddress, String> pairs = new LinkedHashMap<>();
     for (String pair : list()) {
       String[] sides = pair.split("=", -1);
+      int entry = pairs.size() + 1;
       if (sides.length != 2) {
-        throw wrong("a comma-separated list of " + form);
+        throw new IllegalArgumentException(
+            "%s must be a comma-separated list of %s, but entry %d has another form"
+                .formatted(name, form, entry));
       }
-      if (pairs.put(address(sides[0].trim(), parser), sides[1].trim()) != null) {
-        throw wrong("a list of " + form + " that names each address once");
+      NodeAddress address = Addresses.parseEntry(name + ", entry " + entry, sides[0], parser);
+      if (pairs.put(address, sides[1].trim()) != null) {
+        throw new IllegalArgumentException(
+            "%s must name each address once, but entry %d repeats one".formatted(name, entry));
       }
     }
     return pairs;
   }
 
   NodeAddress[] addresses(int max, Function<String, NodeAddress> parser) {
-    List<NodeAddress> addresses = list().stream().map(part -> address(part, parser)).toList();
+    List<NodeAddress> addresses = List.of(Addresses.parseAll(name, parser, value));
     if (addresses.size() > max) {
       throw new IllegalArgumentException(
           name + " must be 1.." + max + " addresses, was " + addresses.size());
     }
-    if (new LinkedHashSet<>(addresses).size() != addresses.size()) {
-      throw new IllegalArgumentException(name + " must be different addresses, was " + addresses);
-    }
+    Addresses.requireDistinct(name, addresses);
     return addresses.toArray(NodeAddress[]::new);
   }
 

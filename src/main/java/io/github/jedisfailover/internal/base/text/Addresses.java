@@ -4,6 +4,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,32 +35,60 @@ public final class Addresses {
    * @param setting the name for messages
    */
   public static NodeAddress[] nodes(String setting, String... lists) {
-    return parseAll(setting, lists, REDIS_PORT);
+    return parseAll(setting, Addresses::node, lists);
   }
 
   /** Works like {@link #nodes} for monitors and Sentinels. */
   public static NodeAddress[] monitors(String setting, String... lists) {
-    return parseAll(setting, lists, SENTINEL_PORT);
+    return parseAll(setting, Addresses::monitor, lists);
   }
 
-  private static NodeAddress[] parseAll(String setting, String[] lists, int defaultPort) {
+  /** Parses comma-separated lists. An error gives an entry's position, and never its text. */
+  public static NodeAddress[] parseAll(
+      String setting, Function<String, NodeAddress> parser, String... lists) {
     List<NodeAddress> addresses = new ArrayList<>();
+    for (String entry : entries(setting, lists)) {
+      addresses.add(parseEntry(setting + ", entry " + (addresses.size() + 1), entry, parser));
+    }
+    return addresses.toArray(NodeAddress[]::new);
+  }
+
+  /** Splits comma-separated lists, and rejects an empty entry. */
+  public static List<String> entries(String setting, String... lists) {
+    List<String> entries = new ArrayList<>();
     for (String list : lists) {
       for (String entry : Objects.requireNonNull(list, setting).split(",", -1)) {
         if (entry.isBlank()) {
-          // The message omits the list, because another entry may be a URL with a password.
           throw new IllegalArgumentException(
               "%s must be a comma-separated list without empty entries, but entry %d is empty"
-                  .formatted(setting, addresses.size() + 1));
+                  .formatted(setting, entries.size() + 1));
         }
-        try {
-          addresses.add(parse(entry, defaultPort));
-        } catch (IllegalArgumentException e) {
-          throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
-        }
+        entries.add(entry.strip());
       }
     }
-    return addresses.toArray(NodeAddress[]::new);
+    return entries;
+  }
+
+  /** Parses one address. An error begins with the place where it was given. */
+  public static NodeAddress parseEntry(
+      String place, String text, Function<String, NodeAddress> parser) {
+    try {
+      return parser.apply(text.strip());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Rejects a list that has an address twice. */
+  public static void requireDistinct(String setting, List<NodeAddress> addresses) {
+    for (int i = 0; i < addresses.size(); i++) {
+      int first = addresses.indexOf(addresses.get(i));
+      if (first < i) {
+        throw new IllegalArgumentException(
+            "%s must be different addresses, but entry %d repeats entry %d"
+                .formatted(setting, i + 1, first + 1));
+      }
+    }
   }
 
   private static NodeAddress parse(String text, int defaultPort) {

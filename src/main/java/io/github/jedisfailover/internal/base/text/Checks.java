@@ -30,9 +30,8 @@ public final class Checks {
     if (bad || value.chars().anyMatch(c -> c <= ' ' || c == ',' || c > '~')) {
       throw new IllegalArgumentException(
           setting
-              + " must be 1..128 printable ASCII characters without spaces or commas, was '"
-              + value
-              + "'");
+              + " must be 1..128 printable ASCII characters without spaces or commas"
+              + Shown.was(value));
     }
     return value;
   }

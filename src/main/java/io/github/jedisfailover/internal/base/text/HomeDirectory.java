@@ -24,17 +24,17 @@ public final class HomeDirectory {
     if (!rest.isEmpty() && !rest.startsWith("/") && !rest.startsWith("\\")) {
       throw new IllegalArgumentException(
           setting
-              + " must not start with ~user, was '"
-              + path
-              + "'. Only ~/ is expanded; write the full path instead");
+              + " must not start with ~user"
+              + Shown.was(path)
+              + ". Only ~/ is expanded; write the full path instead");
     }
     // Java 17 reports "?" for a user without an entry in /etc/passwd, as in many containers.
     if (home.isEmpty() || home.equals("?")) {
       throw new IllegalArgumentException(
           setting
-              + " must not start with ~ because this JVM's user has no home directory, was '"
-              + path
-              + "'. Write the full path instead");
+              + " must not start with ~ because this JVM's user has no home directory"
+              + Shown.was(path)
+              + ". Write the full path instead");
     }
     return home + rest;
   }

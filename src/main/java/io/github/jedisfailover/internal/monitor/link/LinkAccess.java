@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.text.LoginSource;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
@@ -154,7 +155,7 @@ public final class LinkAccess {
       log.debug(
           "{} refused at the start of a connection: {}",
           SafeEncoder.encode(command.getRaw()),
-          e.getMessage());
+          ServerError.of(e)); // The text may repeat a password.
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.Json;
@@ -87,8 +88,7 @@ final class DoctorCommand implements Callable<Integer> {
         .findFirst()
         .ifPresent(
             r -> {
-              throw new IllegalArgumentException(
-                  "--ignore must be one of " + rules + ", was '" + r + "'");
+              throw new IllegalArgumentException("--ignore must be one of " + rules + Shown.was(r));
             });
     DeploymentAccess target = DeploymentReader.read(connection, around.environment());
     try (Collector collector = new Collector(target)) {

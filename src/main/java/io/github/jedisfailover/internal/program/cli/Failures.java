@@ -7,31 +7,24 @@ import io.github.jedisfailover.internal.program.cli.console.Json;
 import io.github.jedisfailover.internal.program.cli.console.Wrapped;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.UnmatchedArgumentException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** What a failure is to the caller: a status, and a line that tells why. */
 final class Failures {
   private Failures() {}
 
-  static int usage(ParameterException e) {
+  static int usage(ParameterException e, String[] arguments) {
     CommandLine line = e.getCommandLine();
     PrintWriter err = line.getErr();
-    err.println(message(e));
+    err.println(UsageText.of(e, List.of(arguments)));
     err.println("Run '" + line.getCommandSpec().qualifiedName() + " --help' for usage.");
     err.flush();
     return Exit.USAGE;
-  }
-
-  /** What follows an unknown option may be a password: only its name is repeated. */
-  private static String message(ParameterException e) {
-    return e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()
-        ? "Unknown option: '" + unmatched.getUnmatched().get(0).replaceFirst("=.*", "") + "'"
-        : e.getMessage();
   }
 
   static int tell(Exception e, CommandLine line, ParseResult parsed) {

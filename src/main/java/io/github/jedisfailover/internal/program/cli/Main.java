@@ -66,7 +66,7 @@ final class Main implements Runnable {
     line.setColorScheme(CommandLine.Help.defaultColorScheme(around.terminal().ansi()));
     line.setUsageHelpWidth(Terminal.WIDTH);
     line.setCaseInsensitiveEnumValuesAllowed(true);
-    line.setParameterExceptionHandler((e, words) -> Failures.usage(e));
+    line.setParameterExceptionHandler(Failures::usage);
     line.setExecutionExceptionHandler(Failures::tell);
     return line;
   }

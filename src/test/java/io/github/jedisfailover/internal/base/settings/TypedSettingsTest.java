@@ -129,7 +129,7 @@ class TypedSettingsTest {
         .withMessageContaining(message);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> settings(SettingUri.parse("redis+failover://a?" + name + "=" + value)))
-        .withMessageContaining(message);
+        .withMessageContaining(message.replace(" '" + name + "'", ""));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -176,7 +176,7 @@ class TypedSettingsTest {
   void theBuilderCompletesTheAddressOfASentinel() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> RedisFailover.builder().sentinels("s", "s:26379"))
-        .withMessage("sentinels must be different addresses, was [s:26379, s:26379]");
+        .withMessage("sentinels must be different addresses, but entry 2 repeats entry 1");
   }
 
   @Test

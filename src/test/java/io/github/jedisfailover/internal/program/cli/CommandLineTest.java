@@ -53,14 +53,14 @@ class CommandLineTest {
           """
           ''                        | No command was given
           status                    | No deployment was given. Use --sentinels, --nodes
-          stauts                    | Unmatched argument at index 0: 'stauts'
+          stauts                    | It is not shown, because it may be a password. Did you mean status?
           status -n a:1 --nosuch    | Unknown option: '--nosuch'
-          status -n a:x             | nodes: address must be host:port with a numeric port, was 'a:x'
+          status -n a:x             | nodes, entry 1: address must be host:port with a numeric port
           status -n a:1 --watch=0   | --watch must be 1..3600 (seconds), was 0
           status -n a:1 --timeout 5 | --timeout must be a duration with its unit
           status -n a:1 --user x    | password must be set when user is set
           status -u http://a        | the URI must start with redis+failover://
-          status -u redis+failover://a?x=1 | unknown setting 'x'
+          status -u redis+failover://a?x=1 | parameter 1 of the URI is an unknown setting
           status -n a:1 --password-file /nosuch | --password-file must be a readable file
           doctor -n a:1 --ignore x  | --ignore must be one of [no-master,
           doctor -n a:1 --fail-on x | Invalid value for option '--fail-on'

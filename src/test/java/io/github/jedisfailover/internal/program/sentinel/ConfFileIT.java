@@ -197,7 +197,13 @@ class ConfFileIT {
     ConfException ours = catchThrowableOfType(ConfException.class, () -> bench.read(wrong.text()));
     assertThat(ours.number()).isEqualTo(wrong.line());
     assertThat(ours.reason()).isEqualTo(wrong.reason());
-    assertThat(ours.render(RealSentinel.version().orElseThrow())).isEqualTo(real.errors());
+    assertThat(ours.render(RealSentinel.version().orElseThrow()))
+        .satisfies(text -> assertThat(withoutQuotes(text)).isEqualTo(withoutQuotes(real.errors())));
     assertThat(real.exit()).isEqualTo(1);
+  }
+
+  /** Only Redis quotes the rejected line and its words, which may be a password. */
+  private static String withoutQuotes(String error) {
+    return error.replaceAll("(?m)^>>> .*\\n", "").replaceAll("declaration '.*?':", "declaration:");
   }
 }

@@ -70,7 +70,10 @@ final class ConfigOrder {
           yesOrNo(value).map(yes -> now.withHostnames(yes, now.announceHostnames()));
       case "announce-hostnames" ->
           yesOrNo(value).map(yes -> now.withHostnames(now.resolveHostnames(), yes));
-      case "announce-ip" -> Optional.of(now.withAnnounced(value, now.announcePort()));
+      case "announce-ip" ->
+          Optional.of(value)
+              .filter(ip -> !ip.contains("@"))
+              .map(ip -> now.withAnnounced(ip, now.announcePort()));
       case "announce-port" ->
           Numbers.between(0, 65_535, value)
               .map(n -> now.withAnnounced(now.announceIp(), n.intValue()));

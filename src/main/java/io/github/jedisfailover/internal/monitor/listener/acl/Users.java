@@ -111,9 +111,8 @@ public final class Users {
       try {
         user = user.with(words[i]);
       } catch (AclRuleException e) {
-        boolean command = e.getMessage().startsWith("Unknown"); // holds no secret
-        String rule = command ? "Error in applying operation '" + words[i] + "': " : "";
-        errors.add(at + ": " + rule + e.getMessage() + ". ");
+        // The rule is not quoted, because it may be the rest of a password with a space.
+        errors.add(at + ": Error in rule " + (i - 1) + ": " + e.getMessage() + ". ");
       }
     }
     return user;

@@ -171,7 +171,9 @@ public final class ConnectionOptions {
       }
       return line;
     } catch (IOException e) {
-      throw new IllegalArgumentException(option + " must be a readable file, was " + file, e);
+      throw new IllegalArgumentException(
+          option
+              + " must be a readable file. Its value is not shown, because it may be a password");
     }
   }
 

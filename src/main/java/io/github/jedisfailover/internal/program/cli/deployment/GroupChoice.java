@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
@@ -44,9 +45,8 @@ final class GroupChoice {
           Exit.USAGE,
           "--master-name must be a group that the monitors watch ("
               + String.join(", ", groups)
-              + "), was '"
-              + group
-              + "'");
+              + ")"
+              + Shown.was(group));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.init;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.base.tls.Certificates;
 import io.github.jedisfailover.internal.base.tls.PrivateKeys;
 import io.github.jedisfailover.internal.base.tls.TlsException;
@@ -44,7 +45,7 @@ final class CertificateFiles {
   static Map<String, String> of(GroupPlan plan, Path directory) {
     if (!Files.isDirectory(directory)) {
       throw new IllegalArgumentException(
-          "--tls must be a directory with ca.crt, certificates and keys, was '" + directory + "'");
+          "--tls must be a directory with ca.crt, certificates and keys" + Shown.was(directory));
     }
     CertificateFiles source = new CertificateFiles(directory);
     Map<String, String> files = new TreeMap<>();
@@ -67,7 +68,7 @@ final class CertificateFiles {
       }
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "--tls needs host names with only letters, digits, '-' and '.', was '" + host + "'", e);
+          "--tls needs host names with only letters, digits, '-' and '.'" + Shown.was(host), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.init;
 
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashMap;
@@ -89,7 +90,7 @@ record GroupPlan(
 
   static void require(boolean condition, String rule, Object value) {
     if (!condition) {
-      throw new IllegalArgumentException(rule + ", was '" + value + "'");
+      throw new IllegalArgumentException(rule + Shown.was(value));
     }
   }
 

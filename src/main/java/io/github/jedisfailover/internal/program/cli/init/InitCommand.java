@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli.init;
 
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.text.Addresses;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -126,7 +127,7 @@ public final class InitCommand implements Callable<Integer> {
   public Integer call() throws IOException, URISyntaxException {
     String server = product.toLowerCase(Locale.ROOT);
     if (!server.matches("redis|valkey")) {
-      throw new IllegalArgumentException("--server must be redis or valkey, was '" + product + "'");
+      throw new IllegalArgumentException("--server must be redis or valkey" + Shown.was(product));
     }
     around.terminal().out().print(existing ? writeForExisting(server) : write(plan(server)));
     around.terminal().out().flush();
@@ -160,7 +161,7 @@ public final class InitCommand implements Callable<Integer> {
   private static List<String> addresses(String option, String list) {
     List<String> addresses = items(list).toList();
     if (addresses.isEmpty()) {
-      throw new IllegalArgumentException(option + " must have IP addresses, was '" + list + "'");
+      throw new IllegalArgumentException(option + " must have IP addresses" + Shown.was(list));
     }
     return addresses;
   }
@@ -170,19 +171,10 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private static NodeAddress address(String option, String text) {
-    if (text.contains("@")) {
-      throw new IllegalArgumentException(
-          option + " must have HOST or HOST:PORT, without credentials.");
+    if (text.matches("[^\\[/@]*:[^/@]*:[^@]*")) {
+      throw new IllegalArgumentException(option + " must have IPv6 addresses in brackets");
     }
-    if (text.matches("[^\\[/]*:[^/]*:.*")) {
-      throw new IllegalArgumentException(
-          option + " must have IPv6 addresses in brackets, was '" + text + "'");
-    }
-    try {
-      return Addresses.node(text);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
-    }
+    return Addresses.parseEntry(option, text, Addresses::node);
   }
 
   private String write(GroupPlan plan) throws IOException, URISyntaxException {

@@ -66,7 +66,7 @@ final class HttpEndpoint implements AutoCloseable {
   private static NodeAddress parse(String hostAndPort) {
     try {
       return NodeAddress.parse(hostAndPort);
-    } catch (IllegalArgumentException e) { // The value is not shown: a URL may contain a password.
+    } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "--http must be HOST:PORT with a port from 1 to 65535, such as 0.0.0.0:8080 or [::1]:8080.",
           e);

@@ -68,7 +68,8 @@ final class SettingSources {
       String name = NamedSettings.canonical(parts[0]);
       if (settings.put(name, parts[1]) != null) {
         throw new IllegalArgumentException(
-            name + " is given twice in the arguments. Remove one of the values.");
+            NamedSettings.shownName(name)
+                + " is given twice in the arguments. Remove one of the values.");
       }
     }
     return settings;

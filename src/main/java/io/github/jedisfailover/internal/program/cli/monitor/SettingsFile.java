@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingMap;
 import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
+import io.github.jedisfailover.internal.base.text.Shown;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class SettingsFile {
       }
       return settings;
     } catch (IOException e) {
-      throw new IllegalArgumentException("--config must be a readable file, was " + file, e);
+      throw new IllegalArgumentException("--config must be a readable file" + Shown.was(file));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }
@@ -88,7 +89,8 @@ final class SettingsFile {
       if (!shared || isInSection(key)) {
         String name = shared ? key.substring(key.indexOf('.') + 1) : key;
         if (named.put(name, entry.getValue()) != null) {
-          throw new IllegalArgumentException(name + " is given twice. Remove one of the values");
+          throw new IllegalArgumentException(
+              NamedSettings.shownName(name) + " is given twice. Remove one of the values");
         }
       }
     }
@@ -117,7 +119,7 @@ final class SettingsFile {
   private static void rejectQuotes(String name, String value) {
     if (value.matches("\".*\"|'.*'")) {
       throw new IllegalArgumentException(
-          name
+          NamedSettings.shownName(name)
               + " is quoted. Remove the quotes, which a properties file treats as part of the value");
     }
   }
@@ -130,10 +132,12 @@ final class SettingsFile {
     }
     if (written.isEmpty()) {
       throw new IllegalArgumentException(
-          name + " needs one value. In YAML, quote a value that starts with # or [");
+          NamedSettings.shownName(name)
+              + " needs one value. In YAML, quote a value that starts with # or [");
     }
     if (written.indexOf('\uFFFD') >= 0) {
-      throw new IllegalArgumentException(name + " is not valid UTF-8. Save the file as UTF-8");
+      throw new IllegalArgumentException(
+          NamedSettings.shownName(name) + " is not valid UTF-8. Save the file as UTF-8");
     }
     return PLACEHOLDER
         .matcher(written)
@@ -143,7 +147,7 @@ final class SettingsFile {
               if (value == null) {
                 String variable = placeholder.group(1);
                 throw new IllegalArgumentException(
-                    name
+                    NamedSettings.shownName(name)
                         + " needs an environment variable that is not set"
                         + (variable.matches("[A-Z_][A-Z0-9_]*") ? ": " + variable : ""));
               }

@@ -50,19 +50,19 @@ final class AclRules {
     int open = merge(rules, merged);
     if (open >= 0) {
       // Redis' words are those of the last error that the system had; here always this one.
-      throw refused(words, open, "Unknown command or category name in ACL");
+      throw refused("Unknown command or category name in ACL");
     }
-    for (int i = 0; i < merged.size(); i++) {
-      Optional<String> wrong = state.apply(merged.get(i));
+    for (String rule : merged) {
+      Optional<String> wrong = state.apply(rule);
       if (wrong.isPresent()) {
-        throw refused(words, i, wrong.get());
+        throw refused(wrong.get());
       }
     }
   }
 
-  /** The real one counts from the first rule and shows the word of that number in the line. */
-  static Refused refused(List<String> words, int index, String reason) {
-    return new Refused("Error in user declaration '" + words.get(index) + "': " + reason);
+  /** Unlike Redis, this quotes no word of the line, because that may be a password. */
+  static Refused refused(String reason) {
+    return new Refused("Error in user declaration: " + reason);
   }
 
   /** Joins what stands in brackets; the index of a bracket that stays open, or -1. */

@@ -45,6 +45,8 @@ public final class ConfReader {
 
   private static final Set<String> FORGOTTEN =
       Set.of("list-max-ziplist-entries", "list-max-ziplist-value", "lua-replicate-commands");
+  private static final Set<String> OTHER_DIRECTIVES =
+      Set.of("include", "rename-command", "sentinel", "user");
   private static final int MIN_HZ = 1;
   private static final int MAX_HZ = 500;
 
@@ -102,7 +104,9 @@ public final class ConfReader {
   }
 
   private static ConfException at(ConfText.Line line, Refused why) {
-    return new ConfException(line.number(), line.text(), why.getMessage());
+    String first = ConfWords.lower(line.text().split("\\s", 2)[0]);
+    boolean known = OptionTable.find(first).isPresent() || OTHER_DIRECTIVES.contains(first);
+    return new ConfException(line.number(), known ? first : "", why.getMessage());
   }
 
   private void load(String text) throws ConfException {
@@ -220,7 +224,7 @@ public final class ConfReader {
   private void user(List<String> words) throws Refused {
     if (users.containsKey(words.get(1))) {
       throw AclRules.refused(
-          words, 1, "Duplicate user found. A user can only be defined once in config files");
+          "Duplicate user found. A user can only be defined once in config files");
     }
     AclRules.check(words);
     users.put(words.get(1), List.copyOf(words.subList(2, words.size())));

@@ -101,7 +101,12 @@ final class SentinelLines {
         myId = Optional.of(value);
       }
       case "current-epoch/2" -> currentEpoch = max(currentEpoch, CNumbers.strtoull(value));
-      case "announce-ip/2" -> announceIp = text(value).or(() -> announceIp);
+      case "announce-ip/2" -> {
+        if (value.contains("@")) {
+          throw new Refused("announce-ip must be a host, without credentials.");
+        }
+        announceIp = text(value).or(() -> announceIp);
+      }
       case "announce-port/2" -> announcePort = CNumbers.atoi(value);
       case "sentinel-user/2" -> user = text(value).or(() -> user);
       case "sentinel-pass/2" -> pass = text(value).or(() -> pass);
@@ -167,7 +172,7 @@ final class SentinelLines {
 
   /** The real one also takes what no name can be, and asks for it for ever. */
   private static boolean isName(String host) {
-    return !host.isEmpty() && host.chars().noneMatch(c -> c <= ' ' || c == ',');
+    return !host.isEmpty() && host.chars().noneMatch(c -> c <= ' ' || c == ',' || c == '@');
   }
 
   GlobalConf globals() {

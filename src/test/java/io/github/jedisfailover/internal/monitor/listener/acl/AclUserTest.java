@@ -110,7 +110,7 @@ class AclUserTest {
     assertThatThrownBy(
             () -> Users.read("f", List.of("user a on +nosuch", "", "usr b", "user c >x", "user c")))
         .isInstanceOf(AclRuleException.class)
-        .hasMessageContaining("f:1: Error in applying operation '+nosuch'")
+        .hasMessageContaining("f:1: Error in rule ")
         .hasMessageContaining("f:3 should start with user keyword")
         .hasMessageContaining("Duplicate user 'c' found on line 5")
         .hasMessageEndingWith("no change to the previously active ACL rules was performed");

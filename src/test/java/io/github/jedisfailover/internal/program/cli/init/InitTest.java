@@ -146,7 +146,7 @@ class InitTest {
           --name=server -n=a,b,c              | the packages have units
           --name=a -n=a,b                     | at least three
           --name=a -n=a,b,A:6379              | each server once
-          --name=a -n=a,b,c;d:6379            | host names or IP addresses
+          --name=a -n=a,b,c;d:6379            | address must be host:port
           --name=a -n=a,b,-c                  | host names or IP addresses
           --name=a -n=a,b,..                  | host names or IP addresses
           --name=a -n=a,b,10.0.0.256          | host names or IP addresses
@@ -154,7 +154,7 @@ class InitTest {
           --name=a -n=a,b,fd00::1:7000        | in brackets
           --name=a -n=a,b,0.0.0.0             | can connect to
           --name=a -n=a,b,c:80                | ports from 1024
-          --name=a -n=a,b,me:secret@c         | without credentials
+          --name=a -n=a,b,me:secret@c         | not a URL
           --name=a -n=a,b,c --maxmemory=512   | --maxmemory must
           --name=a -n=a,b,c --bind=eth0       | --bind must
           --name=a -n=a,b,c --bind=,          | --bind must
@@ -178,7 +178,7 @@ class InitTest {
           --name=a -n=a,b,c --proxy=proxy:6380       | --proxy must have an IP address
           --name=a -n=a,b,c --proxy=127.0.0.1:80     | a port from 1024
           --name=a -n=a,b,c --proxy=::1:6380         | --proxy must have IPv6 addresses in brackets
-          --name=a -n=a,b,c --proxy=me:secret@c      | without credentials
+          --name=a -n=a,b,c --proxy=me:secret@c      | not a URL
           --name=a -n=a,b,c --proxy=                 | --proxy
           --name=a -n=a,b,127.0.0.1 --proxy=127.0.0.1 | the address of a node
           --existing --proxy=127.0.0.1:6380   | accepts only

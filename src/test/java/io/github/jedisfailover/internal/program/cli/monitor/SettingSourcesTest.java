@@ -161,7 +161,7 @@ class SettingSourcesTest {
           -n a,b,c --http localhost:0        | --http must be HOST:PORT
           -n a,b,c --http localhost:65536    | --http must be HOST:PORT
           -n a,b,c --http http://u:s3cret@h  | --http must be HOST:PORT
-          -n a,b,c --config /nosuch          | --config must be a readable file, was /nosuch
+          -n a,b,c --config /nosuch          | --config must be a readable file, was '/nosuch'
           """)
   void wrongArgumentsAreExplainedWithoutThePassword(String arguments, String message) {
     Printed printed = Printed.here(("monitor " + arguments).split(" +")).ends(Exit.USAGE);

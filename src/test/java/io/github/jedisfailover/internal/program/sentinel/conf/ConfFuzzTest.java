@@ -94,10 +94,8 @@ class ConfFuzzTest {
 
   private static void namesItsLine(String text, ConfException e) {
     assertThat(e.reason()).isNotBlank();
-    if (e.number() == 0) {
-      assertThat(e.line()).isEmpty();
-    } else {
-      assertThat(e.line()).isEqualTo(ConfText.lines(text).get(e.number() - 1).text());
+    if (e.number() != 0) {
+      assertThat(e.number()).isBetween(1, ConfText.lines(text).size());
       assertThat(e).hasMessageStartingWith("line " + e.number() + ": ");
     }
   }

@@ -266,7 +266,7 @@ class ConfReaderTest {
             ConfException.class,
             () -> ConfReader.read(text, "port \"2\" \ntimeout \"x\" ", new Host()));
     assertThat(e.number()).isEqualTo(line);
-    assertThat(e.line()).isEqualTo("timeout \"x\"");
+    assertThat(e.render("1")).contains(">>> 'timeout ...'");
   }
 
   @ParameterizedTest
@@ -275,12 +275,10 @@ class ConfReaderTest {
     ConfException e = catchThrowableOfType(ConfException.class, () -> read(wrong.text()));
     assertThat(e.number()).isEqualTo(wrong.line());
     assertThat(e.reason()).isEqualTo(wrong.reason());
-    assertThat(e.line())
-        .isEqualTo(wrong.line() == 0 ? "" : wrong.text().split("\n")[wrong.line() - 1].trim());
   }
 
   @Test
-  void theErrorShowsTheLineAndItsMessageDoesNot() {
+  void theErrorShowsOnlyTheDirective() {
     ConfException e =
         catchThrowableOfType(
             ConfException.class, () -> read("# x\n  sentinel auth-pass m secret \n"));
@@ -291,7 +289,7 @@ class ConfReaderTest {
 
             *** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***
             Reading the configuration file, at line 2
-            >>> 'sentinel auth-pass m secret'
+            >>> 'sentinel ...'
             No such master with specified name.
             """);
     e = catchThrowableOfType(ConfException.class, () -> read("logfile /no/log"));
@@ -313,7 +311,7 @@ class ConfReaderTest {
         catchThrowableOfType(
             ConfException.class, () -> ConfReader.read("#\n#\ninclude more", "", host));
     assertThat(e.number()).isEqualTo(1);
-    assertThat(e.line()).isEqualTo("timeout x");
+    assertThat(e.render("1")).contains(">>> 'timeout ...'");
   }
 
   @Test

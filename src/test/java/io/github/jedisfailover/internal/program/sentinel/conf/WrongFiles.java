@@ -115,35 +115,34 @@ public final class WrongFiles {
             "argument(s) must be one of the following: debug, verbose, notice, warning"),
         after("dir /no/such/directory", "No such file or directory"),
         after("dir wrong.conf", "Not a directory"),
-        after("user bob on >x >y ~a* foo", "Error in user declaration '>y': Syntax error"),
+        after("user bob on >x >y ~a* foo", "Error in user declaration: Syntax error"),
         after(
             "user bob #abc",
-            "Error in user declaration 'user': The password hash must be exactly 64 characters and"
+            "Error in user declaration: The password hash must be exactly 64 characters and"
                 + " contain only lowercase hexadecimal characters"),
         after(
             "user bob allkeys ~a",
-            "Error in user declaration 'bob': Adding a pattern after the * pattern (or the"
+            "Error in user declaration: Adding a pattern after the * pattern (or the"
                 + " 'allkeys' flag) is not valid and does not have any effect. Try 'resetkeys' to"
                 + " start with an empty list of patterns"),
         after(
             "user bob on <gone",
-            "Error in user declaration 'bob': The password you are trying to remove from the user"
+            "Error in user declaration: The password you are trying to remove from the user"
                 + " does not exist"),
         after(
             "user bob on (~a +x",
-            "Error in user declaration 'bob': Unknown command or category name in ACL"),
-        after("user bob on (~a foo)", "Error in user declaration 'bob': Syntax error"),
-        after("user bob on %RR~a", "Error in user declaration 'bob': Syntax error"),
-        after("user bob on %~a", "Error in user declaration 'bob': Syntax error"),
-        after("user bob on \"&a b\"", "Error in user declaration 'bob': Syntax error"),
-        after("user bob on +PING|", "Error in user declaration 'bob': Syntax error"),
+            "Error in user declaration: Unknown command or category name in ACL"),
+        after("user bob on (~a foo)", "Error in user declaration: Syntax error"),
+        after("user bob on %RR~a", "Error in user declaration: Syntax error"),
+        after("user bob on %~a", "Error in user declaration: Syntax error"),
+        after("user bob on \"&a b\"", "Error in user declaration: Syntax error"),
+        after("user bob on +PING|", "Error in user declaration: Syntax error"),
         after(
             "user bob +client|list|x",
-            "Error in user declaration 'user': Allowing first-arg of a subcommand is not"
-                + " supported"),
+            "Error in user declaration: Allowing first-arg of a subcommand is not" + " supported"),
         after(
             "user bob on &* &a",
-            "Error in user declaration 'on': Adding a pattern after the * pattern (or the"
+            "Error in user declaration: Adding a pattern after the * pattern (or the"
                 + " 'allchannels' flag) is not valid and does not have any effect. Try"
                 + " 'resetchannels' to start with an empty list of channels"),
         // Rules that the reader takes; the line after them is the wrong one.
@@ -155,7 +154,7 @@ public final class WrongFiles {
         new Wrong(
             "user bob on\nuser bob off\n",
             2,
-            "Error in user declaration 'bob': Duplicate user found. A user can only be defined once"
+            "Error in user declaration: Duplicate user found. A user can only be defined once"
                 + " in config files"),
         new Wrong(
             MONITOR + "sentinel rename-command main get a\nsentinel rename-command main GET b\n",
