@@ -33,7 +33,7 @@ final class NodeCommands {
       case "PING" -> "PONG";
       case "ACL" -> List.of("user default on nopass ~* &* +@all");
       case "INFO" ->
-          words.size() > 1
+          words.contains("commandstats")
               ? commandStatistics(node)
               : text(node.info(), node.runId.equals(node.replication.linkedRunId));
       case "CONFIG" -> config(connection, words);
