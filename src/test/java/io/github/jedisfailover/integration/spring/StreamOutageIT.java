@@ -16,17 +16,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.connection.stream.StreamReadOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamMessageListenerContainerOptions;
+import org.springframework.data.redis.stream.Subscription;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadParams;
 
@@ -71,6 +76,36 @@ class StreamOutageIT {
     return redis.opsForStream().read(CONSUMER, options, NEW);
   }
 
+  private static void assertUnserved(ThrowingCallable read) {
+    assertThatThrownBy(read).isInstanceOf(DataAccessException.class);
+  }
+
+  /** Checks that a container's polls outlast the error, and pause between their attempts. */
+  private void assertContainerOutlasts(String error) {
+    List<Long> polls = new CopyOnWriteArrayList<>();
+    var factory =
+        new FailoverConnectionFactory(client) {
+          @Override
+          public RedisConnection getConnection() {
+            polls.add(System.nanoTime());
+            return super.getConnection();
+          }
+        };
+    var options =
+        StreamMessageListenerContainerOptions.builder().pollTimeout(Duration.ofMillis(1)).build();
+    var container = StreamMessageListenerContainer.create(factory, options);
+    Subscription subscription = container.receive(CONSUMER, NEW, entry -> {});
+    container.start();
+    try {
+      await().until(() -> polls.size() >= 3);
+      assertThat(subscription.isActive()).isTrue();
+    } finally {
+      container.stop();
+    }
+    assertThat(Duration.ofNanos(polls.get(2) - polls.get(1))).isGreaterThan(Duration.ofMillis(90));
+    assertThat(node.info("errorstats")).containsKey("errorstat_" + error);
+  }
+
   private void refuseWrites() {
     node.command("CONFIG", "SET", "min-replicas-to-write", "1");
   }
@@ -90,8 +125,8 @@ class StreamOutageIT {
       node.command("SAVE");
       client.settings().callTimeout(CALL_TIMEOUT);
       node.kill();
-      assertThat(poll(block(1))).isEmpty();
-      assertThat(poll(block(0))).isEmpty();
+      assertUnserved(() -> poll(block(1)));
+      assertUnserved(() -> poll(block(0)));
       node.start();
       String id = (String) node.command("XADD", "s", "*", "k", "v");
       await().untilAsserted(() -> assertThat(received).containsExactly(id));
@@ -101,10 +136,10 @@ class StreamOutageIT {
   }
 
   @Test
-  void onlyBlockingReadsOfSpringReturnNothing() {
+  void everyReadOutsideAContainerThrows() {
     client.settings().callTimeout(CALL_TIMEOUT);
     node.kill();
-    assertThat(redis.opsForStream().read(block(1), StreamOffset.latest("s"))).isEmpty();
+    assertUnserved(() -> redis.opsForStream().read(block(1), StreamOffset.latest("s")));
     assertThatThrownBy(() -> poll(StreamReadOptions.empty())).hasStackTraceContaining("XREADGROUP");
     assertThatThrownBy(
             () ->
@@ -121,41 +156,81 @@ class StreamOutageIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 1000})
-  void aRefusedReadReturnsNothingAndDoesNotSpin(int attempts) {
+  void aRefusedReadThrowsExceptInAContainer(int attempts) {
     connect(Map.of("retry.maxAttempts", attempts, "callTimeout", CALL_TIMEOUT));
     refuseWrites();
-    assertThat(poll(block(1))).isEmpty();
-    long start = System.nanoTime();
-    assertThat(poll(block(1))).isEmpty();
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(90));
-    assertThat(node.info("errorstats")).containsKey("errorstat_NOREPLICAS");
+    assertContainerOutlasts("NOREPLICAS");
+    assertUnserved(() -> poll(block(1)));
   }
 
   @Test
-  void aReadAtAMasterThatCannotSaveReturnsNothingAndDoesNotSpin() throws Exception {
+  void aReadAtAMasterThatCannotSaveThrowsExceptInAContainer() throws Exception {
     node.command("CONFIG", "SET", "save", "3600 1");
     Path directory = Path.of((String) ((List<?>) node.command("CONFIG", "GET", "dir")).get(1));
     Files.createDirectory(directory.resolve("dump.rdb"));
     node.command("BGSAVE");
     await().until(() -> "err".equals(node.info("persistence").get("rdb_last_bgsave_status")));
 
-    long start = System.nanoTime();
-    assertThat(poll(block(1))).isEmpty();
+    assertContainerOutlasts("MISCONF");
 
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(90));
-    assertThat(node.info("errorstats")).containsKey("errorstat_MISCONF");
+    assertThatThrownBy(() -> poll(block(1))).hasStackTraceContaining("MISCONF");
     assertThatThrownBy(() -> poll(StreamReadOptions.empty())).hasStackTraceContaining("MISCONF");
   }
 
   @Test
-  void aReadWhoseReplyIsOverdueReturnsNothing() throws Exception {
+  void aReadWhoseReplyIsOverdueThrows() {
     client.settings().callTimeout(Duration.ofSeconds(1));
     FutureTask<List<?>> read =
         new FutureTask<>(() -> redis.opsForStream().read(block(2000), StreamOffset.latest("s")));
     new Thread(read, "test-consumer").start();
     awaitBlockedRead();
     node.freeze();
+    assertThatThrownBy(() -> Waits.resultOf(read)).hasCauseInstanceOf(DataAccessException.class);
+  }
+
+  @Test
+  void aReadWhoseTimeEndsInAnOutageThrows() {
+    client.settings().callTimeout(Duration.ofSeconds(3));
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(2000)));
+    new Thread(read, "test-consumer").start();
+    awaitBlockedRead();
+    node.kill();
+    assertThatThrownBy(() -> Waits.resultOf(read)).hasCauseInstanceOf(DataAccessException.class);
+  }
+
+  @Test
+  void aReadWhoseTimeEndsInAnOutageReceivesTheServersReplyAfterIt() throws Exception {
+    node.command("SAVE");
+    client.settings().callTimeout(Waits.NEVER_EXPIRES);
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(2000)));
+    new Thread(read, "test-consumer").start();
+    awaitBlockedRead();
+    node.kill();
+
+    await().during(Duration.ofMillis(2500)).until(() -> !read.isDone());
+    node.start();
     assertThat(Waits.resultOf(read)).isEmpty();
+  }
+
+  @Test
+  void aListenersOwnReadThrows() throws Exception {
+    node.command("XADD", "s", "*", "k", "v");
+    FutureTask<List<?>> read = new FutureTask<>(() -> poll(block(1)));
+    var container = StreamMessageListenerContainer.create(redis.getRequiredConnectionFactory());
+    container.receive(
+        CONSUMER,
+        NEW,
+        entry -> {
+          client.settings().callTimeout(CALL_TIMEOUT);
+          refuseWrites();
+          read.run();
+        });
+    container.start();
+    try {
+      assertThatThrownBy(() -> Waits.resultOf(read)).hasCauseInstanceOf(DataAccessException.class);
+    } finally {
+      container.stop();
+    }
   }
 
   @Test

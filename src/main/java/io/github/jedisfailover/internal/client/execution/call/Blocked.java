@@ -21,12 +21,14 @@ final class Blocked<T> {
   private final CommandObject<T> command;
   private final BlockingWait wait;
   private final long start;
+  private final boolean needsServer;
   private boolean cutLoose;
 
   private Blocked(CommandObject<T> command, BlockingWait wait, long start) {
     this.command = command;
     this.wait = wait;
     this.start = start;
+    this.needsServer = PatientPoll.needsServer(command.getArguments());
   }
 
   /**
@@ -83,7 +85,7 @@ final class Blocked<T> {
   }
 
   private boolean endsWithNil() {
-    return cutLoose && !wait.forEver() && wait.endsWithNil();
+    return cutLoose && !needsServer && !wait.forEver() && wait.endsWithNil();
   }
 
   /** The command with the time that is left. */
