@@ -10,20 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.util.StringUtils;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Warns about other Redis clients that follow no failover, and about an address of Boot that the
+ * Warns about other Redis clients that follow no failover, and about connection details that the
  * client ignores. A lazy bean is checked when the application creates it.
  */
 @NullMarked
@@ -33,7 +30,6 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
       Set.of(new HostAndPort("localhost", 6379), new HostAndPort("127.0.0.1", 6379));
 
   private final ListableBeanFactory beans;
-  private final Environment environment;
   private final Map<String, ClientAccess> clients = new ConcurrentHashMap<>();
   private final Set<Other> others = ConcurrentHashMap.newKeySet();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -42,9 +38,8 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
   /** A bean of another Redis client, which is a connection factory or else a Redisson client. */
   private record Other(String name, List<HostAndPort> addresses, boolean isFactory) {}
 
-  BypassWarnings(ListableBeanFactory beans, Environment environment) {
+  BypassWarnings(ListableBeanFactory beans) {
     this.beans = beans;
-    this.environment = environment;
   }
 
   @Override
@@ -181,15 +176,9 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
     if (source == SpringDataDetails.Source.SERVICE_CONNECTION) {
       return true;
     }
-    return (source == SpringDataDetails.Source.APPLICATION || hasAddressProperty())
+    return source == SpringDataDetails.Source.APPLICATION
         && clients.values().stream().noneMatch(client -> KnownNodes.of(client).contains(address))
         && (properties().isPresent()
             || others.stream().noneMatch(bean -> bean.addresses().contains(address)));
-  }
-
-  private boolean hasAddressProperty() {
-    return Stream.of("host", "port", "url")
-        .anyMatch(
-            name -> StringUtils.hasText(environment.getProperty("spring.data.redis." + name)));
   }
 }

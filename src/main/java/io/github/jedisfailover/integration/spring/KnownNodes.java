@@ -22,11 +22,16 @@ import redis.clients.jedis.JedisClientConfig;
 record KnownNodes(List<HostAndPort> addresses) {
   /** Returns the configured and the discovered nodes of a running client. */
   static KnownNodes of(ClientAccess client) {
-    return of(
-        Stream.concat(
-            client.nodes().stream(),
-            client.topology().current().nodes().stream().map(NodeView::address)),
-        client.clientConfig());
+    return of(Stream.concat(client.nodes().stream(), discovered(client)), client.clientConfig());
+  }
+
+  /** Returns the nodes of a running client's topology. */
+  static KnownNodes discoveredBy(ClientAccess client) {
+    return of(discovered(client), client.clientConfig());
+  }
+
+  private static Stream<NodeAddress> discovered(ClientAccess client) {
+    return client.topology().current().nodes().stream().map(NodeView::address);
   }
 
   /** Returns the nodes that the settings name. */

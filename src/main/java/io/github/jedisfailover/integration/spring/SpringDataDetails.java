@@ -89,6 +89,13 @@ record SpringDataDetails(
     }
   }
 
+  /** Returns whether a container supplies Boot's connection details or this library's. */
+  static boolean hasServiceConnection(ListableBeanFactory beans) {
+    String[] ours = beans.getBeanNamesForType(JedisFailoverConnectionDetails.class, true, false);
+    return Stream.concat(names(beans), Stream.of(ours))
+        .anyMatch(name -> isServiceConnection(name, beans));
+  }
+
   private static Optional<Class<?>> type() {
     return Reflective.type(BOOT_4).or(() -> Reflective.type(BOOT_3));
   }

@@ -43,9 +43,16 @@ final class UnusedSettingsAutoConfiguration {
   @Bean
   @ConditionalOnClass(name = "org.springframework.data.redis.connection.RedisConnectionFactory")
   @Conditional(OwnBeans.OnClient.class)
-  static BypassWarnings jedisFailoverOwnClientWarnings(
-      ListableBeanFactory beans, Environment environment) {
-    return new BypassWarnings(beans, environment);
+  static BypassWarnings jedisFailoverOwnClientWarnings(ListableBeanFactory beans) {
+    return new BypassWarnings(beans);
+  }
+
+  @Bean
+  @ConditionalOnClass(name = "org.springframework.data.redis.connection.RedisConnectionFactory")
+  @Conditional(OwnBeans.OnClient.class)
+  static AddressOverrideCheck jedisFailoverOwnClientCheck(
+      ConfigurableListableBeanFactory beans, Environment environment) {
+    return new AddressOverrideCheck(beans, environment);
   }
 
   private static void check(Environment environment, ConfigurableListableBeanFactory beans) {

@@ -96,6 +96,16 @@ class AotIT {
         assertThat(actuator(port, "metrics/jedis.failover.command")).contains("db.operation");
         assertThat(application.log()).contains("AOT-processed").doesNotContain("fixed address");
       }
+
+      try (BootProcess test =
+          build.start(
+              "-Djedis-failover.nodes=" + nodes,
+              AOT,
+              MAIN,
+              "--spring.data.redis.port=" + servers.start().port())) {
+        test.closeInput();
+        assertThat(test.awaitExit(1)).contains("'commandLineArgs'", "'systemProperties'");
+      }
     }
   }
 

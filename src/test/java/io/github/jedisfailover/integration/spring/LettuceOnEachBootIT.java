@@ -25,7 +25,10 @@ class LettuceOnEachBootIT {
         CompatibilitySettingIT.class,
         RedisHealthIT.class,
         ListenerContainerIT.class,
-        SpringConsumersIT.class);
+        SpringConsumersIT.class,
+        StreamOutageIT.class,
+        AddressOverrideTest.class,
+        AddressOverrideIT.class);
   }
 
   @Tag("alone")
