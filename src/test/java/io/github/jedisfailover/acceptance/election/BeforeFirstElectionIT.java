@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.election;
 
+import java.util.Map;
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -124,9 +125,12 @@ class BeforeFirstElectionIT {
     eventually().until(() -> replica.isInSyncWith(master.address()));
   }
 
-  /** Returns a client that has known the master for longer than voters wait for a node. */
+  /**
+   * Returns a client that has known the master for longer than voters wait for a node. With durable
+   * writes, it would wait for the late node, as {@link FirstRewriteIT} shows.
+   */
   private RedisFailoverClient clientWithoutLeader() {
-    RedisFailoverClient client = stage.client();
+    RedisFailoverClient client = stage.client(Map.of("durability", "async"));
     eventually().during(Duration.ofMillis(1_500)).until(() -> !ElectionStage.leads(client));
     return client;
   }

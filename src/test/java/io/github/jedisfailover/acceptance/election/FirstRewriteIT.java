@@ -1,5 +1,8 @@
 package io.github.jedisfailover.acceptance.election;
 
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+
 import static io.github.jedisfailover.acceptance.election.NodeFiles.awaitLabelsSaved;
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,6 +85,12 @@ class FirstRewriteIT {
         .until(() -> "OK".equals(master.command("CONFIG", "SET", "repl-diskless-sync-delay", "0")));
   }
 
+  /** The test kit's servers may otherwise delete the snapshot after a synchronization. */
+  private static void save(RedisNode node) {
+    node.command("CONFIG", "SET", "rdb-del-sync-files", "no");
+    node.command("SAVE");
+  }
+
   private static void awaitOrder(RedisFailoverClient client) {
     eventually().ignoreExceptions().until(() -> "OK".equals(client.set("invoice", "sent")));
     assertThat(client.mget("order", "cart")).containsExactly("paid", null);
@@ -157,7 +166,7 @@ class FirstRewriteIT {
     if (!applicationRuns) {
       first.close();
     }
-    group.nodes().forEach(node -> node.command("SAVE"));
+    group.nodes().forEach(FirstRewriteIT::save);
     master.freeze();
     replicas.forEach(RedisNode::kill);
     master.kill();
@@ -196,11 +205,12 @@ class FirstRewriteIT {
   }
 
   @Test
+  @NeedsRedis7("a master that keeps the replication ID of its snapshot")
   void aNewerSnapshotSurvivesAColdStartInWhichOneNodeIsLate() {
     master.command("SET", "order", "new");
-    master.command("SAVE");
+    save(master);
     start().close();
-    replicas.get(1).command("SAVE");
+    save(replicas.get(1));
     group.nodes().forEach(RedisNode::kill);
     startMaster();
     replicas.get(1).start();
@@ -212,6 +222,31 @@ class FirstRewriteIT {
 
     eventually().until(() -> "master".equals(replicas.get(1).role()));
     allowSynchronization();
+    awaitOrder(client);
+  }
+
+  @Test
+  @NeedsRedis7("a master that keeps the replication ID of its snapshot")
+  void noWriteIsTakenWhileTheNodeWithTheNewestSnapshotIsLate() {
+    master.command("SET", "order", "new");
+    group.awaitReplicated();
+    List.of(master, replicas.get(0)).forEach(FirstRewriteIT::save);
+    start().close();
+    save(replicas.get(1));
+    group.nodes().forEach(RedisNode::kill);
+    startMaster();
+    allowSynchronization();
+    replicas.get(0).start();
+    eventually().until(() -> replicas.get(0).isInSyncWith(master.address()));
+    master.command("CONFIG", "SET", "repl-diskless-sync-delay", "600");
+
+    RedisFailoverClient client = stage.client(Map.of("startTimeout", "0s", "callTimeout", "3s"));
+    eventually().until(() -> client.health().reasons().toString().contains("needs all nodes"));
+    assertThatThrownBy(() -> client.set("order", "lost"))
+        .isInstanceOf(MasterUnavailableException.class);
+    replicas.get(1).start();
+
+    eventually().until(() -> "master".equals(replicas.get(1).role()));
     awaitOrder(client);
   }
 }

@@ -196,8 +196,7 @@ final class SurveyTopology {
 
   /**
    * A master without replicas may be left over from a failover that was not committed, or may have
-   * been replaced by a node that does not answer. With durable writes, a master that has lost some
-   * must not serve either.
+   * been replaced by a node that does not answer.
    */
   private boolean isOrphan(NodeReport node) {
     boolean promoted = !node.info().data().former().isEmpty();
@@ -208,13 +207,23 @@ final class SurveyTopology {
         context.seeds().stream()
             .anyMatch(seed -> AbsenceCause.of(survey.failure(seed)) == AbsenceCause.SCRIPT);
     return unrelated
-        || context.wish().among(context.seeds().size()) > 0
-            && EndangeredReplicas.anyIsAhead(node, registers)
+        || context.wish().among(context.seeds().size()) > 0 && mayLackWrites(node)
         || node.info().replicas().isEmpty()
             && (promoted
                 || hidden
                 || survey.missesRunningNode() && mayBeNew(node)
                 || !registers.where(other -> namesAnother(other, node)).isEmpty());
+  }
+
+  /**
+   * The first election replaces such a master, which discards the writes that it has taken until
+   * then. If it has restarted from a snapshot, a missing node may have a newer one.
+   */
+  private boolean mayLackWrites(NodeReport master) {
+    boolean fromSnapshot =
+        !master.info().data().former().isEmpty() && master.info().replicationInput() == 0;
+    return fromSnapshot && !survey.reports.keySet().containsAll(context.seeds())
+        || EndangeredReplicas.anyIsAhead(master, registers);
   }
 
   /**
