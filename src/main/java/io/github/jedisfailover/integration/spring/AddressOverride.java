@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +24,10 @@ import redis.clients.jedis.Protocol;
 @NullMarked
 record AddressOverride(Optional<HostAndPort> address, List<Ranked> boot, Ranked ours) {
   private static final String BOOT = "spring.data.redis.";
+
+  /** The property {@code nodes} replaces a URI's nodes, but not its Sentinels or voters. */
+  private static final Pattern NAMES_MONITORS =
+      Pattern.compile("(?i)-sentinel://|[?&](sentinels|monitors)=");
 
   /**
    * @param hasDetails whether a bean replaces the addresses of the properties
@@ -59,11 +64,11 @@ record AddressOverride(Optional<HostAndPort> address, List<Ranked> boot, Ranked 
     List<Ranked> given = new ArrayList<>();
     properties.list(PropertyNames.property("nodes")).ifPresent(given::add);
     properties.list(PropertyNames.property("sentinels")).ifPresent(given::add);
+    Optional<Ranked> uri = properties.text(PropertyNames.property("uri"));
     if (given.isEmpty()) {
-      properties
-          .text(PropertyNames.property("uri"))
-          .or(() -> properties.list(BOOT + "sentinel.nodes"))
-          .ifPresent(given::add);
+      uri.or(() -> properties.list(BOOT + "sentinel.nodes")).ifPresent(given::add);
+    } else {
+      uri.filter(found -> NAMES_MONITORS.matcher(found.value()).find()).ifPresent(given::add);
     }
     properties.list(PropertyNames.property("monitors")).ifPresent(given::add);
     return given.stream().max(Comparator.comparingInt(Ranked::rank)).orElseGet(properties::code);

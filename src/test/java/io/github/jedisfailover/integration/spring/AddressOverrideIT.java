@@ -169,6 +169,10 @@ class AddressOverrideIT {
       assertThatThrownBy(
               () -> application(property).run(override, "--jedis-failover.nodes=" + other).close())
           .hasMessageContaining("jedis-failover.sentinels from");
+      String uri = property.replace("sentinels=", "uri=redis-sentinel://");
+      assertThatThrownBy(
+              () -> application(uri).run(override, "--jedis-failover.nodes=" + other).close())
+          .hasMessageContaining("jedis-failover.uri from");
     }
   }
 

@@ -32,6 +32,8 @@ class AddressOverrideTest {
           b.host=t           |                            | j.sentinels=a:1                          | t:6379
           b.host=t           |                            | b.sentinel.nodes=a:1 j.enabled=true      | t:6379
           b.host=t j.nodes=t |                            | j.monitors=a:1                           | t:6379
+          b.host=t j.nodes=t |                            | j.uri=redis-sentinel://a:1               | t:6379
+          b.host=t j.nodes=t |                            | j.uri=redis+failover://a?monitors=a:1    | t:6379
           b.host=t j.nodes=  |                            | j.nodes=a:1 j.sentinels=a:2              | t:6379
           b.host=t           |                            | j.nodes=a:1 b.url=redis://a:1            | t:6379
           b.host=t b.url=redis://u |                      | j.nodes=a:1                              | u:6379
