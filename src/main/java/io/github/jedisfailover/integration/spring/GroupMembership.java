@@ -1,12 +1,14 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Finds out whether an address leads to a member of a client's group. */
@@ -29,11 +31,28 @@ final class GroupMembership {
     KnownNodes members = KnownNodes.discoveredBy(client);
     Optional<String> id = replicationId(client, address);
     if (id.isEmpty() || members.addresses().isEmpty()) {
-      return KnownNodes.of(client).contains(address);
+      return KnownNodes.of(client).contains(address) || sharesOutage(client, address);
     }
     // Being listed in the nodes is not enough, because Sentinels may lead to another group.
     return members.contains(address)
         || members.addresses().stream().anyMatch(node -> id.equals(replicationId(client, node)));
+  }
+
+  /** A proxy is down with its group, and a client without a start timeout must still start. */
+  private static boolean sharesOutage(ClientAccess client, HostAndPort address) {
+    List<HostAndPort> nodes = KnownNodes.of(client).addresses();
+    return !nodes.isEmpty()
+        && isDown(client, address)
+        && nodes.stream().allMatch(node -> isDown(client, node));
+  }
+
+  private static boolean isDown(ClientAccess client, HostAndPort address) {
+    try (Jedis server = new Jedis(address, client.clientConfig())) {
+      server.ping();
+      return false;
+    } catch (JedisException e) {
+      return e instanceof JedisConnectionException;
+    }
   }
 
   private static Optional<String> replicationId(ClientAccess client, HostAndPort address) {

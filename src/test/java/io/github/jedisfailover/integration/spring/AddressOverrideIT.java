@@ -160,6 +160,26 @@ class AddressOverrideIT {
   }
 
   @Test
+  void anOutageOfTheGroupStopsTheStartOnlyIfBootsAddressResponds() {
+    group.replicas().get(0).kill();
+    master.kill();
+    assertThatThrownBy(() -> withoutStartTimeout().run(override).close())
+        .hasMessageContaining("not a known member");
+    other.kill(); // It stands for a Service without endpoints.
+    withoutStartTimeout().run(override).close();
+  }
+
+  @Test
+  void anOutageOfBootsAddressAloneStopsTheStart() {
+    other.kill();
+    assertRejected(withoutStartTimeout(), "not a known member");
+  }
+
+  private SpringApplicationBuilder withoutStartTimeout() {
+    return application(nodes, "jedis-failover.start-timeout=0", "jedis-failover.call-timeout=1s");
+  }
+
+  @Test
   void sentinelsDecideWhoIsAMember() {
     try (RealSentinels sentinels = RealSentinels.start(servers, group, "", Waits.NEVER_EXPIRES)) {
       String property =
