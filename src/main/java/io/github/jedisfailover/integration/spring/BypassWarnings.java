@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.integration.spring.internal.Proxies;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.base.text.Shown;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,17 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.util.StringUtils;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Warns about other Redis clients that follow no failover, and about connection details that the
+ * Warns about other Redis clients that follow no failover, and about an address of Boot that the
  * client ignores. A lazy bean is checked when the application creates it.
  */
 @NullMarked
@@ -30,6 +34,7 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
       Set.of(new HostAndPort("localhost", 6379), new HostAndPort("127.0.0.1", 6379));
 
   private final ListableBeanFactory beans;
+  private final Environment environment;
   private final Map<String, ClientAccess> clients = new ConcurrentHashMap<>();
   private final Set<Other> others = ConcurrentHashMap.newKeySet();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -38,8 +43,9 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
   /** A bean of another Redis client, which is a connection factory or else a Redisson client. */
   private record Other(String name, List<HostAndPort> addresses, boolean isFactory) {}
 
-  BypassWarnings(ListableBeanFactory beans) {
+  BypassWarnings(ListableBeanFactory beans, Environment environment) {
     this.beans = beans;
+    this.environment = environment;
   }
 
   @Override
@@ -161,7 +167,7 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
               + " builds this client, pass the address to its builder. {} (see"
               + " spring-checklist.md#service-connections in the manual).",
           name,
-          address,
+          Shown.was(address).isEmpty() ? "<not shown>" : address,
           details.source().description(),
           nodes.addresses(),
           details.source() == SpringDataDetails.Source.SERVICE_CONNECTION
@@ -176,9 +182,15 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
     if (source == SpringDataDetails.Source.SERVICE_CONNECTION) {
       return true;
     }
-    return source == SpringDataDetails.Source.APPLICATION
+    return (source == SpringDataDetails.Source.APPLICATION || hasAddressProperty())
         && clients.values().stream().noneMatch(client -> KnownNodes.of(client).contains(address))
         && (properties().isPresent()
             || others.stream().noneMatch(bean -> bean.addresses().contains(address)));
+  }
+
+  private boolean hasAddressProperty() {
+    return Stream.of("host", "port", "url")
+        .anyMatch(
+            name -> StringUtils.hasText(environment.getProperty("spring.data.redis." + name)));
   }
 }

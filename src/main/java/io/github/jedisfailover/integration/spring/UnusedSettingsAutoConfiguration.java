@@ -43,8 +43,9 @@ final class UnusedSettingsAutoConfiguration {
   @Bean
   @ConditionalOnClass(name = "org.springframework.data.redis.connection.RedisConnectionFactory")
   @Conditional(OwnBeans.OnClient.class)
-  static BypassWarnings jedisFailoverOwnClientWarnings(ListableBeanFactory beans) {
-    return new BypassWarnings(beans);
+  static BypassWarnings jedisFailoverOwnClientWarnings(
+      ListableBeanFactory beans, Environment environment) {
+    return new BypassWarnings(beans, environment);
   }
 
   @Bean

@@ -282,6 +282,27 @@ class ServicePrecedenceIT {
   }
 
   @Test
+  void bootsAddressIsReportedOnlyIfItIsSetAndOutsideTheGroup() {
+    assertWritesTo(configured, application);
+    assertWritesTo(
+        configured, application.withPropertyValues("spring.data.redis.port=" + configured.port()));
+    assertWritesTo(
+        configured, application.withPropertyValues("spring.data.redis.url=redis://" + container));
+    assertThat(warnings.with(IGNORED))
+        .singleElement()
+        .asString()
+        .contains(container + " of the spring.data.redis", "use @ServiceConnection")
+        .doesNotContain("jedis-failover.nodes");
+  }
+
+  @Test
+  void bootsAddressIsReportedWithoutAPassword() {
+    assertWritesTo(
+        configured, application.withPropertyValues("spring.data.redis.host=:secret@127.0.0.1"));
+    assertThat(warnings.with(IGNORED)).singleElement().asString().doesNotContain("secret");
+  }
+
+  @Test
   void aServiceConnectionAloneDoesNotActivateTheLibrary() {
     BOOT.with(new Details(container)::asService)
         .run(context -> assertThat(context).doesNotHaveBean(RedisFailoverClient.class));
