@@ -19,7 +19,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
-import org.springframework.util.StringUtils;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.UnifiedJedis;
 
@@ -189,8 +188,8 @@ final class BypassWarnings implements EarlyPostProcessor, SmartInitializingSingl
   }
 
   private boolean hasAddressProperty() {
+    RankedProperties given = new RankedProperties(environment);
     return Stream.of("host", "port", "url")
-        .anyMatch(
-            name -> StringUtils.hasText(environment.getProperty("spring.data.redis." + name)));
+        .anyMatch(name -> given.text("spring.data.redis." + name).isPresent());
   }
 }
