@@ -57,7 +57,7 @@ spec:
               app: redis
       containers:
         - name: redis
-          image: redis:8.8              # A server may be unable to load the data of a newer minor version.
+          image: redis:8.10             # Never lower it. A server may be unable to load the data of a newer minor version.
           command: [sh, /etc/redis/start.sh]
           env:
             - name: REDIS_HOSTS

@@ -77,6 +77,21 @@ check_snapshot() {
   fi
 }
 
+# Fails if this server cannot read the format of the file $1. Redis would fail too, but it may call the file damaged and advise a repair
+# that empties it. The checker gets only the header, because it would take as long for the whole file as the server does.
+check_format() {
+  [ -f "$1" ] && ! setting rdb-version-check "$scripts/redis.conf" | grep -qix relaxed || return 0
+  LC_ALL=C sed -nE 's/^(REDIS[0-9]{4}|VALKEY[0-9]{3}).*/\1/p; q' "$1" >"$conf.new"
+  report=$([ ! -s "$conf.new" ] || "$checker" "$conf.new" 2>&1) || :
+  rm "$conf.new"
+  case $report in
+    *"RDB format version"* | *"RDB version"* | *"Wrong signature"*)
+      writer=$(LC_ALL=C sed -nE 's/.*redis-ver.([0-9.]+).*/Redis \1/p; s/.*valkey-ver.([0-9.]+).*/Valkey \1/p; 2q' "$1")
+      fail "This server cannot read the format of $1, which was written by ${writer:-another version}. No file was changed. Do not repair or delete it. Start an image of that version or a later one. With Helm, set image.repository and image.tag."
+      ;;
+  esac
+}
+
 # Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.
 check_data() {
   dir=$(setting dir "$1") aof=$(setting appendfilename "$1") parts=$(setting appenddirname "$1")
@@ -84,7 +99,12 @@ check_data() {
   aof=${aof:-appendonly.aof} parts=${dir:-$PWD}/${parts:-appendonlydir} snapshot=${dir:-$PWD}/${snapshot:-dump.rdb}
   found=
   [ ! -e "${dir:-$PWD}/$aof" ] || found=${dir:-$PWD}/$aof
-  [ ! -e "$parts/$aof.manifest" ] || found=$parts
+  loaded=${found:-$snapshot}
+  if [ -e "$parts/$aof.manifest" ]; then
+    found=$parts loaded=$parts/$(sed -nE 's/^file "?([^"]*)"? seq [0-9]+ type b.*/\1/p' "$parts/$aof.manifest")
+  fi
+  setting appendonly "$1" | grep -qix yes || loaded=$snapshot
+  check_format "$loaded"
   if ! setting appendonly "$1" | grep -qix yes; then
     [ -z "$found" ] || [ "$had_aof" = no ] || fail "appendonly is off, so Redis would ignore the data in $found. Restore 'appendonly yes'. To turn it off after that, remove shutdown-on-sigterm, run SAVE, stop the server, and move $found away."
   elif [ -z "$found" ] && [ -s "$snapshot" ]; then

@@ -9,12 +9,20 @@ listedNodes: 0
 # The resources' names begin with this name. The default is the release's name and "-redis", or the subchart's alias. Never change it after the installation.
 fullnameOverride: ""
 
-# An official image of Redis 6.2 or later, or of Valkey (valkey/valkey), whose default tag is 8.1.
-# Name the minor version, because a server may be unable to load the data of a newer one.
+# An official image of Redis 6.2 or later, or of Valkey (valkey/valkey). Name the minor version in the tag.
+# An empty repository or tag keeps that of the running servers. An upgrade rejects a lower version, which may be unable to load their data.
 image:
-  repository: redis
-  tag: "8.8"
+  repository: ""
+  tag: ""
   pullPolicy: IfNotPresent
+
+# The defaults for "image" if Helm sees no servers, as in a new installation, "helm template" and Argo CD. Valkey's default tag is 8.1.
+initialImage:
+  repository: redis
+  tag: "8.10"
+
+# An upgrade may replace this image with a lower version. Set it only when Helm's error message asks for it.
+allowDowngradeFrom: ""
 
 # The Secrets for all images, such as [{name: registry}].
 imagePullSecrets: []

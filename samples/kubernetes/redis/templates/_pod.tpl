@@ -4,6 +4,7 @@ The caller ends with that container's volumeMounts and "redis.podEnd".
   root       the root context
   component  the component's name
   values     the component's values
+  image      optional: the image, instead of the one in the values
   config     the name of the ConfigMap for the volume "config"
   inputs     a text. If it changes, the pods are replaced
 */}}
@@ -58,7 +59,7 @@ spec:
     {{- end }}
   containers:
     - name: {{ .component }}
-      image: {{ printf "%s:%s" .values.image.repository .values.image.tag | quote }}
+      image: {{ .image | default (printf "%s:%s" .values.image.repository .values.image.tag) | quote }}
       imagePullPolicy: {{ .values.image.pullPolicy }}
       securityContext: {{ include "redis.containerSecurity" . }}
       resources: {{ .values.resources | default dict | toJson }}

@@ -2,12 +2,8 @@
 {{- $name := include "redis.name" . }}
 {{- $user := .Values.auth.replicationUser | default (printf "replication-%s.%s" $name .Release.Namespace) }}
 {{- $inputs := toJson (list (include "redis.files" .) .Values.auth.password .Values.auth.extraPassword) }}
-{{- $values := deepCopy .Values.AsMap }}
-{{- /* Valkey has no version 8.8, which is the default tag. */}}
-{{- if and (contains "valkey" (base .Values.image.repository)) (eq .Values.image.tag "8.8") }}
-{{- $_ := set $values.image "tag" "8.1" }}
-{{- end -}}
-{{ include "redis.pod" (dict "root" . "component" "redis" "values" $values "config" $name "inputs" $inputs) }}
+{{- $values := .Values.AsMap -}}
+{{ include "redis.pod" (dict "root" . "component" "redis" "values" $values "image" (include "redis.image" .) "config" $name "inputs" $inputs) }}
       command: [sh, /etc/redis/start.sh]
       env:
         - name: REDIS_HOSTS

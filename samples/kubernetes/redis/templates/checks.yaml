@@ -51,6 +51,13 @@
 {{- end }}
 {{- end }}
 
+{{- $image := include "redis.image" . }}
+{{- with include "redis.runningImage" . }}
+{{- if and (ne . ($.Values.allowDowngradeFrom | default "")) (include "redis.isDowngrade" (list . $image)) }}
+{{- fail (printf "The servers run %s, and %s may be unable to load their data. To keep their image, set image.repository and image.tag to \"\". You can also name a later version of the same product. If %s never started, or INFO shows a version whose data %s can load, set allowDowngradeFrom=%s." . $image . $image .) }}
+{{- end }}
+{{- end }}
+
 {{- /* "helm template" renders every upgrade as an installation, so only the cluster can tell that there are no servers or volumes yet. */}}
 {{- $memory := include "redis.memory" . | fromYaml }}
 {{- if and $memory.fatal .Release.IsInstall }}

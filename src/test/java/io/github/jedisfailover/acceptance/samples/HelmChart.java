@@ -63,13 +63,16 @@ public final class HelmChart {
    * resources. The empty name stands for the list of a kind.
    */
   void simulateCluster() throws IOException {
-    Path checks = directory.resolve("templates/checks.yaml");
-    Files.writeString(
-        checks,
-        Files.readString(checks)
-            .replaceAll(
-                "lookup \"\\S+\" (\"\\w+\") \\S+ ([^\\s)]+)",
-                "dig $1 $2 (dict) \\$.Values.global.cluster"));
+    try (Stream<Path> templates = Files.list(directory.resolve("templates"))) {
+      for (Path template : templates.toList()) {
+        Files.writeString(
+            template,
+            Files.readString(template)
+                .replaceAll(
+                    "lookup \"\\S+\" (\"\\w+\") \\S+ ([^\\s)]+)",
+                    "dig $1 $2 (dict) \\$.Values.global.cluster"));
+      }
+    }
   }
 
   /** Returns the README's code blocks in a language, from the section with this heading. */

@@ -284,7 +284,7 @@ class HelmChartIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"'{}', redis:8.8", "'image: {repository: valkey/valkey}', valkey/valkey:8.1"})
+  @CsvSource({"'{}', redis:8.10", "'image: {repository: valkey/valkey}', valkey/valkey:8.1"})
   void theDefaultImageHasAMinorVersion(String values, String image) throws IOException {
     assertThat(KubernetesSample.container(chart.render(PASSWORD, values).servers()))
         .containsEntry("image", image);
