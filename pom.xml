@@ -23,7 +23,7 @@
   </licenses>
 
   <properties>
-    <revision>0.11.0-SNAPSHOT</revision>
+    <revision>0.11.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>

@@ -58,7 +58,7 @@ x-monitor: &monitor
   volumes:
     - ./app:/srv/config:ro
     - type: bind
-      source: ${CLI_JAR:-../../target/jedis-failover-0.11.0-SNAPSHOT-cli.jar}
+      source: ${CLI_JAR:-../../target/jedis-failover-0.11.0-cli.jar}
       target: /srv/jedis-failover.jar
       read_only: true
       bind: {create_host_path: false}

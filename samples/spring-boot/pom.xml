@@ -13,13 +13,13 @@
 
   <groupId>io.github.jedisfailover.samples</groupId>
   <artifactId>spring-boot</artifactId>
-  <version>0.11.0-SNAPSHOT</version>
+  <version>0.11.0</version>
 
   <name>Jedis Failover: a Spring Boot service</name>
 
   <properties>
     <java.version>17</java.version>
-    <jedis-failover.version>0.11.0-SNAPSHOT</jedis-failover.version>
+    <jedis-failover.version>0.11.0</jedis-failover.version>
   </properties>
 
   <dependencies>
