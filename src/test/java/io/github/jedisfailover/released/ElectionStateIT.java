@@ -23,15 +23,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8, a1b9c219, 53785e6f
- * and 2b4dfb3e; see {@link ElectionWord#FILES}.
+ * Starts nodes from the {@code redis.conf} files of the releases; see {@link ElectionWord#FILES}.
  */
 class ElectionStateIT {
   private static final List<String> RECORDED =
       List.of("127.0.0.41:17001", "127.0.0.42:17002", "127.0.0.43:17003");
 
   @ParameterizedTest(name = "{0}, {2}")
-  @CsvSource({"without-copies, 0, wait", "with-copies, 1, wait", "with-copies, 1, strict"})
+  @CsvSource({
+    "without-copies, 0, wait",
+    "with-copies, 1, wait",
+    "with-copies, 1, strict",
+    "saved-replicas, 1, wait"
+  })
   void aClientContinuesTheStoredGroup(String state, int copies, String whenUncertain)
       throws IOException {
     try (ElectionStage stage = new ElectionStage(2)) {

@@ -33,7 +33,8 @@ record ElectionWord(String header, String body) {
    * {@code latency-tracking-info-percentiles}, which Redis 6.2 rejects. So do those of {@code
    * labels-and-pause}, which is from a1b9c219; see {@link ReleasedLabelsTest}. The same applies to
    * {@code history}, which is from 53785e6f; see {@link ReleasedHistoryTest}. {@code rewrite-proof}
-   * and {@code promotion} are from 0.10.0; see {@link ReleasedRewriteProofTest}.
+   * and {@code promotion} are from 0.10.0; see {@link ReleasedRewriteProofTest}. {@code
+   * saved-replicas} is from 0.11.0; see {@link ReleasedSavedReplicasTest}.
    */
   static final Path FILES = Path.of("src/test/resources/released/election");
 

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.acceptance.election;
 
-import java.util.Map;
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Release;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,5 @@
 package io.github.jedisfailover.acceptance.election;
 
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
-import io.github.jedisfailover.testsupport.NeedsRedis7;
-
 import static io.github.jedisfailover.acceptance.election.NodeFiles.awaitLabelsSaved;
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -17,6 +15,7 @@ import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
