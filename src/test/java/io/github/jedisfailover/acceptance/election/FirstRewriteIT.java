@@ -19,6 +19,7 @@ import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -246,6 +247,43 @@ class FirstRewriteIT {
     replicas.get(1).start();
 
     eventually().until(() -> "master".equals(replicas.get(1).role()));
+    awaitOrder(client);
+  }
+
+  /** A node that is loading answers, but does not show the offset of its snapshot yet. */
+  @Test
+  @NeedsRedis7("a master that keeps the replication ID of its snapshot")
+  void noWriteIsTakenWhileTheNodeWithTheNewestSnapshotIsLoading() {
+    RedisNode slow = replicas.get(1);
+    master.command("EVAL", "for i = 1, 20000 do redis.call('SETRANGE', i, 1024, 'x') end", "0");
+    group.awaitReplicated();
+    List.of(master, replicas.get(0)).forEach(FirstRewriteIT::save);
+    start().close();
+    slow.command("CONFIG", "SET", "rdbcompression", "no");
+    save(slow);
+    group.nodes().forEach(RedisNode::kill);
+    startMaster();
+    allowSynchronization();
+    replicas.get(0).start();
+    eventually().until(() -> replicas.get(0).isInSyncWith(master.address()));
+    master.command("CONFIG", "SET", "repl-diskless-sync-delay", "600");
+    CompletableFuture<RedisNode> loaded =
+        CompletableFuture.supplyAsync(
+            () ->
+                slow.start(
+                    "--key-load-delay", "3000", "--loading-process-events-interval-bytes", "1024"));
+    eventually()
+        .ignoreExceptions()
+        .until(() -> "1".equals(slow.info("persistence").get("loading")));
+
+    RedisFailoverClient client = stage.client(Map.of("startTimeout", "0s", "callTimeout", "3s"));
+    eventually().until(() -> client.health().reasons().toString().contains("loaded their data"));
+    assertThatThrownBy(() -> client.set("order", "lost"))
+        .isInstanceOf(MasterUnavailableException.class);
+    slow.command("CONFIG", "SET", "key-load-delay", "0");
+    loaded.join();
+
+    eventually().until(() -> "master".equals(slow.role()));
     awaitOrder(client);
   }
 }

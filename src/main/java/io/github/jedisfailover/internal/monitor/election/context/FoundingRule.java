@@ -45,6 +45,8 @@ public final class FoundingRule {
         completeAt.put(master.runId(), now + RECONNECT_MILLIS);
       } else if (EndangeredReplicas.anyIsAhead(master, surveyed)) {
         return ""; // The leader must detach that replica before it copies the master.
+      } else if (EndangeredReplicas.anyMayLoadNewer(master, surveyed)) {
+        return "The first election waits until all replicas have loaded their data, which may be newer than the master's";
       } else if (mayExpectReplicas(master, surveyed)) {
         completeAt.putIfAbsent(master.runId(), now + RECONNECT_MILLIS);
       }

@@ -220,9 +220,9 @@ final class SurveyTopology {
    * then. If it has restarted from a snapshot, a missing node may have a newer one.
    */
   private boolean mayLackWrites(NodeReport master) {
-    boolean fromSnapshot =
-        !master.info().data().former().isEmpty() && master.info().replicationInput() == 0;
-    return fromSnapshot && !survey.reports.keySet().containsAll(context.seeds())
+    boolean missesNode = !survey.reports.keySet().containsAll(context.seeds());
+    return missesNode && EndangeredReplicas.startedFromSnapshot(master)
+        || EndangeredReplicas.anyMayLoadNewer(master, registers)
         || EndangeredReplicas.anyIsAhead(master, registers);
   }
 

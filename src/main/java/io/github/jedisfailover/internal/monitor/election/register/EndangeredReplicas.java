@@ -40,6 +40,19 @@ public final class EndangeredReplicas {
     return !registers.where(node -> !node.info().master() && isAhead(node, master)).isEmpty();
   }
 
+  /** Whether the master continues the history of a snapshot, which may be outdated. */
+  public static boolean startedFromSnapshot(NodeReport master) {
+    return !master.info().data().former().isEmpty() && master.info().replicationInput() == 0;
+  }
+
+  /** Whether a replica is loading a snapshot that may be newer. It shows no offset until then. */
+  public static boolean anyMayLoadNewer(NodeReport master, Registers registers) {
+    return startedFromSnapshot(master)
+        && registers.own().stream()
+            .map(NodeReport::info)
+            .anyMatch(info -> !info.master() && info.data().loading() && !info.syncing());
+  }
+
   private static boolean isAhead(NodeReport node, NodeReport master) {
     return BootRule.isAhead(node.address(), node.info(), master.address(), master.info());
   }
