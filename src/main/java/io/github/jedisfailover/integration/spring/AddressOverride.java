@@ -89,7 +89,7 @@ record AddressOverride(Optional<HostAndPort> address, List<Ranked> boot, Ranked 
     return ("The address in %s is not a known member of the group. Its source"
             + " has a higher precedence than %s, but the client would ignore it and use the group."
             + " To use that server, as in a test, use @ServiceConnection, or set jedis-failover.nodes to"
-            + " it and clear any Sentinels and voters. If a bean of yours supplies the addresses,"
+            + " it, and clear the group's password and any Sentinels and voters. If a bean of yours supplies the addresses,"
             + " change that bean instead. To use the group, remove that address (see"
             + " spring-checklist.md#service-connections in the manual).")
         .formatted(boot.stream().map(Ranked::origin).collect(Collectors.joining(" and ")), ours);

@@ -111,7 +111,9 @@ final class HardeningRules {
                     && n.numberSetting("repl-diskless-sync-delay").orElse(0) > 0),
         Rule.SYNC_DELAYED,
         "A full resynchronization starts only after repl-diskless-sync-delay. Writes that need this replica are unavailable for that much longer.",
-        "Run CONFIG SET repl-diskless-sync-delay 0 on all nodes" + ConfigAdvice.PERMANENT + ".");
+        "If all servers start with --replicaof 127.0.0.1 1, run CONFIG SET repl-diskless-sync-delay 0 on all nodes"
+            + ConfigAdvice.PERMANENT
+            + ". Otherwise keep the delay, because a master that restarts without its data would empty its replicas at once.");
   }
 
   private static Stream<Finding> maxLag(Facts facts) {
