@@ -212,9 +212,14 @@ class ConfOptionsIT {
     Files.writeString(file, text, StandardCharsets.ISO_8859_1);
     String real = RealSentinel.refuses(file).errors();
     String ours = ours(text);
-    if (!ours.equals(real)) {
+    if (!withoutQuote(ours).equals(withoutQuote(real))) {
       different.add("real: " + real + "ours: " + ours);
     }
+  }
+
+  /** Only Redis quotes the whole rejected line, which may contain a password. */
+  private static String withoutQuote(String error) {
+    return error.replaceAll("(?m)^>>> .*\\n", "");
   }
 
   private static String ours(String text) {
