@@ -1,7 +1,6 @@
 package io.github.jedisfailover.testing.containers;
 
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.base.text.Shown;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -78,7 +77,7 @@ record GroupSettings(
   GroupSettings masterName(String name) {
     if (!name.matches("[A-Za-z0-9._-]+")) {
       throw new IllegalArgumentException(
-          "masterName must consist of letters, digits, '.', '_' and '-'" + Shown.was(name));
+          "masterName must consist of letters, digits, '.', '_' and '-'");
     }
     return new GroupSettings(name, replicas, watch, watchers, givenQuorum, downAfter, password);
   }

@@ -25,7 +25,7 @@ class GroupSettingsTest {
         "downAfter must be 100 ms..3600000 ms, was 99 ms");
     refused(
         () -> DEFAULT.masterName("a b"),
-        "masterName must consist of letters, digits, '.', '_' and '-', was 'a b'");
+        "masterName must consist of letters, digits, '.', '_' and '-'");
     refused(
         () -> DEFAULT.password("a\nb"),
         "password must consist of printable ASCII characters and must not be blank");
