@@ -269,6 +269,7 @@ class SavedStateIT {
         access,
         servers -> {
           RedisNode master = servers.start(ofMaster.toArray(String[]::new));
+          master.promote(); // The first rewrite does not wait if a command has set the role.
           RedisGroup group =
               new RedisGroup(List.of(master, servers.start(words), servers.start(words)));
           group.nodes().subList(1, 3).forEach(node -> node.replicaOf(master));

@@ -51,7 +51,8 @@ class ConfCommandLineIT {
     Files.writeString(file, "# one\n\nport 1");
     RealSentinel.Refusal real = RealSentinel.refuses(file, arguments.toArray(String[]::new));
     ConfException ours = catchThrowableOfType(ConfException.class, () -> read(text(), arguments));
-    assertThat(ours.render(RealSentinel.version().orElseThrow())).isEqualTo(real.errors());
+    assertThat(ConfFileIT.withoutQuotes(ours.render(RealSentinel.version().orElseThrow())))
+        .isEqualTo(ConfFileIT.withoutQuotes(real.errors()));
   }
 
   static Stream<List<String>> wrongArguments() {

@@ -203,7 +203,7 @@ class ConfFileIT {
   }
 
   /** Only Redis quotes the rejected line and its words, which may be a password. */
-  private static String withoutQuotes(String error) {
+  static String withoutQuotes(String error) {
     return error.replaceAll("(?m)^>>> .*\\n", "").replaceAll("declaration '.*?':", "declaration:");
   }
 }

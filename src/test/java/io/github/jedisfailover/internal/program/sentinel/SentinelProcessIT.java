@@ -83,9 +83,17 @@ class SentinelProcessIT {
     SentinelProgram.Ended expected = end(SentinelProgram.real(), real, words);
     SentinelProgram.Ended ended = end(SentinelProgram.ours(), ours, words);
 
-    assertThat(ended).as(why).isEqualTo(expected);
+    assertThat(withoutQuote(ended)).as(why).isEqualTo(withoutQuote(expected));
     assertThat(ended.status()).isEqualTo(1);
     assertThat(ours.resolve("s.conf")).hasSameTextualContentAs(real.resolve("s.conf"));
+  }
+
+  /** Only Redis quotes the whole rejected line, which may contain a password. */
+  private static SentinelProgram.Ended withoutQuote(SentinelProgram.Ended ended) {
+    return new SentinelProgram.Ended(
+        ended.status(),
+        ended.out(),
+        ended.err().stream().filter(line -> !line.startsWith(">>> ")).toList());
   }
 
   @Test

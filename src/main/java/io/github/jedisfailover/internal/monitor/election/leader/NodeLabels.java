@@ -122,7 +122,10 @@ final class NodeLabels {
     boolean mayWait =
         !context.settings().isStrict()
             && !context.settings().promotesUncertain()
-            && FirstRewriteRule.mayWait(committed, node -> links.carrier(node).isPresent());
+            && FirstRewriteRule.mayWait(committed, node -> links.carrier(node).isPresent())
+            // The record does not show a saved node if its labels are too long for Redis 6.2.
+            && accepted(committed).stream()
+                .noneMatch(link -> Boolean.TRUE.equals(link.seizure().file().isSaved()));
     for (LeaderLink link : accepted(committed)) {
       if (link.hasStored(committed)) {
         link.seizure().file().maintain(mayWait);
