@@ -105,11 +105,15 @@ class ReadConsistencyIT {
     "MONOTONIC, view",
     "MONOTONIC, transaction",
     "MONOTONIC, pipeline",
-    "FOLLOWING, transaction"
+    "FOLLOWING, transaction",
+    "STRONG, transaction"
   })
   void aReadAtTheMasterIsNotFollowedByAnOlderOne(Consistency consistency, String way) {
     stage.master.command("SET", "order", "open");
     try (RedisFailoverClient redis = stage.client(b -> b.consistency(consistency))) {
+      for (int i = 0; i < 50; i++) {
+        readAtMaster(redis, way); // The first calls use the pool, and later ones are multiplexed.
+      }
       lagAfterReads(redis, "order");
       OptionalCache.load(() -> redis.get("order"));
       stage.master.command("SET", "order", "paid");

@@ -203,6 +203,9 @@ public final class SharedExchange {
       write.answered(shared, call);
     }
     SharedReplies.record(context, lane, call, commands, write);
+    if (form == Form.TRANSACTION && (write == null || !write.hasWaited())) {
+      context.following().visited(); // Its reads may have shown more than the replicas have.
+    }
   }
 
   /** Returns whether the commands may have reached the server. */
