@@ -7,6 +7,7 @@ import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.monitor.core.Script.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -68,6 +69,19 @@ class SnapshotRuleTest {
     s.strays.put(REPLICA_2, REPLICA_1);
     s.info(REPLICA_2);
 
+    assertThat(shown(REPLICA_2).fitForReads()).isTrue();
+  }
+
+  @Test
+  void aDetachedReplicaStaysReadableInAFailoverThatDirectlyFollowsTheCrash() {
+    s.data.put(REPLICA_2, new InfoReport.Data("old", 9, false));
+    dies(MASTER);
+
+    s.strays.put(REPLICA_2, CoreAction.Detach.NOBODY);
+    s.info(REPLICA_2);
+    assertThat(shown(REPLICA_2).fitForReads()).isTrue();
+
+    s.hello(PEER_1, 1, REPLICA_1, 1);
     assertThat(shown(REPLICA_2).fitForReads()).isTrue();
   }
 }
