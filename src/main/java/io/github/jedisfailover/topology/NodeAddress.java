@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
   /** A name without the separators of a connection string, or the form of an IPv6 address. */
   private static final Pattern HOST =
-      Pattern.compile("[^:=/?#&;%]+|(?:[\\p{XDigit}.]*:){2,8}[\\p{XDigit}.]*(?:%[^:]+)?");
+      Pattern.compile("[^:=/?#&;%]+|(?:\\p{XDigit}{0,4}:){2,8}[\\p{XDigit}.]*(?:%[^:]+)?");
 
   private static final Pattern PORT = Pattern.compile("[+-]?\\d{1,9}");
 

@@ -61,11 +61,16 @@ final class SettingSources {
     Map<String, String> settings = options.settings();
     for (String assignment : assignments) {
       String[] parts = assignment.split("=", 2);
-      if (parts.length < 2 || parts[0].isBlank() || parts[1].replace("=", "").isEmpty()) {
-        throw new IllegalArgumentException(
-            "--set must be followed by NAME=VALUE, without spaces around the equals sign. The argument is not shown, because it may be a password.");
-      }
       String name = NamedSettings.canonical(parts[0]);
+      // In a connection string, the text before an equals sign can be the start of the password.
+      boolean misplaced = !NamedSettings.names().contains(name) && assignment.contains("@");
+      if (parts.length < 2
+          || parts[0].isBlank()
+          || parts[1].replace("=", "").isEmpty()
+          || misplaced) {
+        throw new IllegalArgumentException(
+            "--set must be followed by NAME=VALUE with a setting's name, and without spaces around the equals sign. The argument is not shown, because it may be a password.");
+      }
       if (settings.put(name, parts[1]) != null) {
         throw new IllegalArgumentException(
             NamedSettings.shownName(name)
