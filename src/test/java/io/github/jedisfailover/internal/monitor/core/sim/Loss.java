@@ -9,9 +9,9 @@ public enum Loss {
   ALL_HOLDERS_RESTARTED,
 
   /**
-   * The master has restarted with that role, and the other holders have copied it before a monitor
-   * could detach them, or are stopped and no longer attached. The write then depends on the
-   * master's disk alone. Servers that start without a role rule this out.
+   * The master has restarted with that role, and the other holders have copied it, also through
+   * another replica, before a monitor could detach them, or are stopped and no longer attached. The
+   * write then depends on the master's disk alone. Servers that start without a role rule this out.
    */
   OVERWRITTEN_BY_RESTARTED_MASTER,
 

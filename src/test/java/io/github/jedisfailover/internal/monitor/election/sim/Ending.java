@@ -34,6 +34,8 @@ final class Ending {
   /** The client that resumes failovers yields the lead for this long, and may be the only one. */
   private static final int YIELD_MILLIS = 3_000;
 
+  private static final int ROW_9_WAIT_MILLIS = 20_000;
+
   private static final String SETTLE = "jedis-failover settle";
 
   private final ElectionWorld world;
@@ -96,7 +98,8 @@ final class Ending {
     long limit = (long) stretch * LIMIT_MILLIS;
     long leadersMayStand = 0;
     for (int waited = 0;
-        waited < limit + (leadersMayStand > 0 ? YIELD_MILLIS : 0) && asked < patience;
+        waited < limit + (leadersMayStand > 0 ? YIELD_MILLIS : 0) + waitForLostReplica()
+            && asked < patience + waitForLostReplica();
         waited += LOOK_MILLIS) {
       boolean wasPaused = isPaused(); // The command below can take effect before the next look.
       resumeIfPaused(waited);
@@ -115,6 +118,21 @@ final class Ending {
       asked = counts ? asked + LOOK_MILLIS : 0;
     }
     return false;
+  }
+
+  /**
+   * If the master has returned as a replica, the recovery gives an unreachable replica the time of
+   * row 9, even one that no longer counts. It must then end without an operator.
+   */
+  private long waitForLostReplica() {
+    ElectionRecord record = world.records.committed;
+    boolean waits =
+        record != null
+            && record.copies() > 0
+            && !world.master().isMaster()
+            && !isNodeMissing()
+            && record.group().replicas().stream().anyMatch(node -> !answers(record, node));
+    return waits ? world.downAfter + ROW_9_WAIT_MILLIS : 0;
   }
 
   private boolean isPaused() {

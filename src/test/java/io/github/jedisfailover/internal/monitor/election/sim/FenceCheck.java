@@ -1,11 +1,15 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Checks that a deposed leader can change nothing at a node that its successor has read. */
 final class FenceCheck {
+  /** The name of the connections of {@code LeaderlessDetachment} begins with the lowest rank. */
+  private static final String WITHOUT_LEAD = LeaderConnection.NAME + "2";
+
   private final ElectionWorld world;
 
   /** The connection that has last read a node's register as part of a seizure. */
@@ -38,10 +42,10 @@ final class FenceCheck {
         connection.node);
   }
 
-  /** Without a term, a client may only detach a replica. */
+  /** Without the lead, a client may only detach a replica. */
   void checkOrder(SimConnection connection, long term, Object order) {
     checkHolder(connection, order);
-    if (term == 0) {
+    if (connection.name.startsWith(WITHOUT_LEAD)) {
       world.check(
           order instanceof CoreAction.Detach && !connection.node.isMaster(),
           "FENCE: %s runs at %s without a leader",

@@ -213,12 +213,16 @@ final class Replication {
   }
 
   private void finishFullSync() {
+    // A replica passes on the data that it has copied from such a master.
+    boolean unaccepted =
+        source.replication.isUnacceptedMaster()
+            || world.records.committed != null && source.replication.hasCopiedRestartedMaster();
     overwrittenUnder =
-        source.replication.isUnacceptedMaster() && world.records.committed != null
+        unaccepted && world.records.committed != null
             ? world.records.committed.masterRunId()
             : null;
     world.log("%s (%s) copies %s (%s)", node, node.data, source, source.data);
-    node.data.resynchronize(source.data, !source.replication.isUnacceptedMaster());
+    node.data.resynchronize(source.data, !unaccepted);
     hasCopiedStranger = source.foreign || source.replication.hasCopiedStranger;
     world.count(Tally.COPIED_STRANGERS, source.foreign ? 1 : 0);
     up = true;
