@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** With {@code sharedConnections: all}, scripts and collection reads keep the pool's rules. */
@@ -84,6 +86,14 @@ class SharedScriptsAndCollectionsIT {
     Future<T> result = stage.callers.submit(call);
     stage.callers.stayBlocked(result);
     return result;
+  }
+
+  /** On a busy machine, this value takes longer than a node's own connection waits. */
+  private void storeLarge(String key) {
+    HostAndPort master = new HostAndPort(stage.master.address().host(), stage.master.port());
+    try (Jedis direct = new Jedis(master, FaultStage.CONNECTIONS)) {
+      direct.set(key, LARGE);
+    }
   }
 
   private long runs(String command) {
@@ -230,7 +240,7 @@ class SharedScriptsAndCollectionsIT {
   @Tag("gate")
   void aScriptWithALargeReplyRunsOnceAndOnlyItsKeyUsesThePool(Durability durability)
       throws Exception {
-    stage.master.command("SET", "large", LARGE);
+    storeLarge("large");
     stage.source.promise = new WritePromise(1, "");
     start(b -> b.durability(durability).copyTimeout(Duration.ofSeconds(10)));
     awaitSharing();
