@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -116,6 +117,21 @@ class ModuleReadsIT {
       }
       assertThat(nodesOf(SEARCH, i -> pipelined(redis, i))).isEqualTo(replicas());
       assertThat(nodesOf(SEARCH, i -> iterated(redis, i))).isEqualTo(replicas());
+    }
+  }
+
+  @Test
+  void aSearchIterationIsNotFollowedByAnOlderRead() {
+    master.command("SET", "order", "open");
+    group.awaitReplicated();
+    try (RedisFailoverClient redis = client("replicaPreferred")) {
+      FaultStage.awaitStrongReads(redis, replicas().toArray(RedisNode[]::new));
+      replicas().forEach(node -> node.command("CLIENT", "PAUSE", "600000", "WRITE"));
+      master.command("SET", "order", "paid");
+
+      iterated(redis, 0);
+
+      assertThat(redis.get("order")).isEqualTo("paid");
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import ch.qos.logback.classic.Level;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.params.SortingParams;
 
@@ -121,6 +123,25 @@ class ReadConsistencyIT {
       assertThat(readAtMaster(redis, way)).isEqualTo("paid");
 
       assertThat(redis.get("order")).isEqualTo("paid");
+    }
+  }
+
+  @Test
+  void aCachedReadIsNotFollowedByAnOlderUncachedOne() {
+    stage.master.command("SET", "order", "open");
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.cacheConfig(CacheConfig.builder().build()))) {
+      await()
+          .until(() -> redis.get("warm") == null && redis.getCache().getStats().getHitCount() > 0);
+      stage.syncReplicas();
+      FaultStage.awaitStrongReads(redis.uncached(), stage.one, stage.two);
+      stage.one.command("CLIENT", "PAUSE", "600000", "WRITE");
+      stage.two.command("CLIENT", "PAUSE", "600000", "WRITE");
+      stage.master.command("SET", "order", "paid");
+
+      assertThat(redis.get("order")).isEqualTo("paid");
+
+      assertThat(redis.uncached().get("order")).isEqualTo("paid");
     }
   }
 

@@ -82,7 +82,7 @@ final class Iteration extends Connection {
               return null;
             }
             String process = lane.pool().processOf(connection);
-            Object reply = connection.executeCommand(command);
+            Object reply = step(lane, connection, command);
             home = new Home(lane, process);
             return reply;
           }
@@ -100,7 +100,7 @@ final class Iteration extends Connection {
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
           throw CursorSteps.lost(command, "was issued before a restart of " + address(), null);
         }
-        return connection.executeCommand(command);
+        return step(home.lane(), connection, command);
       } catch (CursorLostException e) {
         throw e;
       } catch (JedisConnectionException e) {
@@ -119,6 +119,15 @@ final class Iteration extends Connection {
         ConnectLimit.clear();
       }
     }
+  }
+
+  /** The thread's later reads must not miss what the master has shown here. */
+  private Object step(Lane lane, NodeConnection connection, CommandArguments command) {
+    Object reply = connection.executeCommand(command);
+    if (!lane.isReplica()) {
+      context.following().readUnchecked();
+    }
+    return reply;
   }
 
   /** The server itself moves some cursors on: a reply that was lost is not told twice. */
