@@ -10,6 +10,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.internal.monitor.listener.acl.Users;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -76,6 +77,24 @@ class HiddenPasswordsTest {
             DefaultJedisClientConfig.builder().build(),
             MONITOR)
         .close();
+  }
+
+  @Test
+  void aUriDoesNotTakeTheEndOfAPasswordForTheMastersName() {
+    for (String comma : List.of(",", ", ")) {
+      String uri = "redis-sentinel://127.0.0.1:1" + comma + "password=a@b#top secret";
+
+      assertThat(catchThrowable(() -> RedisFailover.builder().uri(uri)))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageNotContaining("secret");
+    }
+  }
+
+  @Test
+  void aUriWithAnAmpersandInItsLoginMayNameTheMaster() {
+    assertThat(SettingUri.parse("redis-sentinel://:my&Pass1@compass:26379#orders"))
+        .containsEntry("password", "my&Pass1")
+        .containsEntry("masterName", "orders");
   }
 
   @Test

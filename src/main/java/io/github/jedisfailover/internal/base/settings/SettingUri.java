@@ -67,7 +67,7 @@ public final class SettingUri {
     authority(rest.substring(0, end));
     int fragment = after.indexOf('#');
     if (fragment >= 0) {
-      fragment(rest.substring(0, end + fragment), after.substring(fragment + 1));
+      fragment(rest.substring(0, end), after.substring(0, fragment), after.substring(fragment + 1));
       after = after.substring(0, fragment);
     }
     int query = after.indexOf('?');
@@ -98,10 +98,11 @@ public final class SettingUri {
   }
 
   /** After a password parameter, a # may be part of it; the rest would be logged as a name. */
-  private void fragment(String before, String name) {
+  private void fragment(String authority, String before, String name) {
     if (!sentinels
         || name.contains("?")
-        || before.matches("(?i).*([?&][^&=]*pass[^&]*|,\\w*pass\\w*=.*)")) {
+        || before.matches("(?i).*[?&][^&=]*pass[^&]*")
+        || authority.matches("(?i).*,\\s*\\w*pass\\w*=.*")) {
       throw new IllegalArgumentException(
           "the URI must not contain # here. Write %23 in a password or parameter, and"
               + " masterName=... in the query for the master's name");
