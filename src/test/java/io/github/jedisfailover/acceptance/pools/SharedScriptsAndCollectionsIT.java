@@ -88,11 +88,11 @@ class SharedScriptsAndCollectionsIT {
     return result;
   }
 
-  /** On a busy machine, this value takes longer than a node's own connection waits. */
-  private void storeLarge(String key) {
+  /** On a busy machine, a large value takes longer than a node's own connection waits. */
+  private void storeLarge(Consumer<Jedis> write) {
     HostAndPort master = new HostAndPort(stage.master.address().host(), stage.master.port());
     try (Jedis direct = new Jedis(master, FaultStage.CONNECTIONS)) {
-      direct.set(key, LARGE);
+      write.accept(direct);
     }
   }
 
@@ -219,7 +219,7 @@ class SharedScriptsAndCollectionsIT {
   @ParameterizedTest(name = "at a replica: {0}")
   @ValueSource(booleans = {false, true})
   void aLargeCollectionIsReadOnceAndThenUsesThePool(boolean atReplica) {
-    stage.master.command("HSET", "large", "field", LARGE);
+    storeLarge(direct -> direct.hset("large", "field", LARGE));
     stage.syncReplicas();
     if (atReplica) {
       startWithOneReplica(Map.of());
@@ -240,7 +240,7 @@ class SharedScriptsAndCollectionsIT {
   @Tag("gate")
   void aScriptWithALargeReplyRunsOnceAndOnlyItsKeyUsesThePool(Durability durability)
       throws Exception {
-    storeLarge("large");
+    storeLarge(direct -> direct.set("large", LARGE));
     stage.source.promise = new WritePromise(1, "");
     start(b -> b.durability(durability).copyTimeout(Duration.ofSeconds(10)));
     awaitSharing();

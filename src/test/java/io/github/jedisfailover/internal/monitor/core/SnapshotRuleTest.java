@@ -84,4 +84,15 @@ class SnapshotRuleTest {
     s.hello(PEER_1, 1, REPLICA_1, 1);
     assertThat(shown(REPLICA_2).fitForReads()).isTrue();
   }
+
+  @Test
+  void aRedirectedReplicaStaysReadableInAFailoverThatDirectlyFollowsTheCrash() {
+    s.data.put(REPLICA_2, new InfoReport.Data("old", 9, false));
+    dies(MASTER);
+
+    s.strays.put(REPLICA_2, REPLICA_1);
+    s.info(REPLICA_2);
+
+    assertThat(shown(REPLICA_2).fitForReads()).isTrue();
+  }
 }
