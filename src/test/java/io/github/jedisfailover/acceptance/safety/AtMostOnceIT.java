@@ -136,9 +136,7 @@ class AtMostOnceIT {
     catchThrowable(() -> redis.within(Duration.ofMillis(200)).set("position", "known"));
 
     Future<Throwable> call = stage.callers.submit(() -> catchThrowable(() -> ship(redis, script)));
-    // On Redis 6.2, the client sends a PUBLISH of its own between a script and WAIT.
-    int messages = script && DefaultServer.isRedis6() ? 2 : 1;
-    await().until(() -> stage.master.calls("publish") == messages);
+    await().until(() -> stage.master.calls("publish") == 1);
     stage.master.kill();
     stage.source.say(stage.one, stage.two);
 

@@ -83,13 +83,11 @@ final class DoctorCommand implements Callable<Integer> {
           "--sample must be 0.." + LONGEST_SAMPLE_SECONDS + " (seconds), was " + sample);
     }
     List<String> rules = Arrays.stream(Rule.values()).map(Rule::code).toList();
-    ignore.stream()
-        .filter(r -> !rules.contains(r))
-        .findFirst()
-        .ifPresent(
-            r -> {
-              throw new IllegalArgumentException("--ignore must be one of " + rules + Shown.was(r));
-            });
+    if (!rules.containsAll(ignore)) {
+      // Only the whole list shows whether it is a connection string.
+      throw new IllegalArgumentException(
+          "--ignore must be one of " + rules + Shown.was(String.join(",", ignore)));
+    }
     DeploymentAccess target = DeploymentReader.read(connection, around.environment());
     try (Collector collector = new Collector(target)) {
       Facts facts = collector.examine(Duration.ofSeconds(sample));
