@@ -69,7 +69,7 @@ class DoctorIT {
       spoil(group, monitors, Rule.WRITES_REFUSED, "min-replicas-to-write", "5", "1");
       spoil(group, monitors, Rule.BACKLOG_SMALL, "repl-backlog-size", "16384", "67108864");
       spoil(group, monitors, Rule.REPLICA_WRITABLE, "replica-read-only", "no", "yes");
-      spoil(group, monitors, Rule.NO_CANDIDATE, "replica-priority", "0", "100");
+      spoilPriorities(group, monitors);
       spoil(group, monitors, Rule.MAX_LAG_LONG, "min-replicas-max-lag", "10", "2");
       spoil(group, monitors, Rule.SYNC_DELAYED, "repl-diskless-sync", "yes", "no");
       spoil(group, monitors, Rule.MAXMEMORY_UNSET, "maxmemory", "0", "512mb");
@@ -143,6 +143,16 @@ class DoctorIT {
                       .doesNotContain(
                           Rule.STREAM_READER, Rule.NODE_SILENT, Rule.FAILOVER_PREVENTED));
     }
+  }
+
+  /** A monitor reports the obstacle too, from its next INFO until the one after the repair. */
+  private static void spoilPriorities(RedisGroup group, Monitors monitors) {
+    group.nodes().forEach(n -> n.command("CONFIG", "SET", "replica-priority", "0"));
+    assertThat(rules(monitors.first()))
+        .containsOnlyOnce(Rule.NO_CANDIDATE)
+        .isSubsetOf(Rule.NO_CANDIDATE, Rule.FAILOVER_PREVENTED);
+    group.nodes().forEach(n -> n.command("CONFIG", "SET", "replica-priority", "100"));
+    await("the repair").untilAsserted(() -> assertThat(findings(monitors.first())).isEmpty());
   }
 
   private static void spoilMonitors(Monitors monitors) {
