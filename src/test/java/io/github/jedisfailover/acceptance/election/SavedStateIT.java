@@ -28,6 +28,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 
 /** The leader saves the election state when a node joins, and each server can still restart. */
 class SavedStateIT {
@@ -101,9 +102,14 @@ class SavedStateIT {
       master.start();
       replicas.forEach(node -> node.startAsReplicaOf(master));
 
-      RedisFailoverClient client = stage.client();
-      assertThat(client.setGet("key", "next")).isEqualTo("in the snapshot");
-      stage.awaitHealthy(client);
+      try (Jedis early = new Jedis(master.address().host(), master.port())) {
+        long connection = early.clientId();
+        RedisFailoverClient client = stage.client();
+        assertThat(client.setGet("key", "next")).isEqualTo("in the snapshot");
+        stage.awaitHealthy(client);
+        // Closing the master's connections would also cut the writes that have just resumed.
+        assertThat(early.clientId()).isEqualTo(connection);
+      }
     }
   }
 
