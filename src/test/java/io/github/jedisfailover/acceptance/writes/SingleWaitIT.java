@@ -189,16 +189,14 @@ class SingleWaitIT {
   @Test
   void aSuccessorWithoutTheWriteDoesNotAnswerAWaitThatBeganEarlier() {
     stage.one.promote();
+    stage.two.freeze();
     redis.incr("n");
-    stage.master.replicaOf(stage.one);
+    // The master holds the call, because any new connection would show the client the demotion.
+    onMaster("CLIENT PAUSE 600000 WRITE");
     Future<Long> waiting = stage.callers.submit(() -> redis.waitReplicas("n", 1, 0));
-    // A connection that opens in the background can notice the demotion before the call begins.
-    await("the call's marker at the old master")
-        .until(
-            () ->
-                waiting.isDone()
-                    || stage.master.info("errorstats").containsKey("errorstat_READONLY")
-                    || stage.master.calls("publish") > 0);
+    await().until(() -> "1".equals(stage.master.info("clients").get("blocked_clients")));
+    stage.master.replicaOf(stage.one);
+    onMaster("CLIENT UNPAUSE");
     announceOnceNoticed();
     assertThatThrownBy(() -> Waits.resultOf(waiting))
         .hasCauseInstanceOf(OutcomeUnknownException.class);
