@@ -70,6 +70,9 @@ class SlowReadRetriesIT {
       stage.source.say(stage.master, stage.one);
       try (RedisFailoverClient redis =
           stage.client(b -> b.settings(Map.of("socketTimeout", "500ms", "readFrom", "replica")))) {
+        // This source promises no copies, so writes wait for a replica only once it was reached.
+        FaultStage.awaitStrongReads(redis, stage.one);
+
         assertThatThrownBy(() -> redis.evalReadonly(slow, List.of("key"), List.of()))
             .hasMessageContaining(STILL_RUNS);
 
@@ -86,6 +89,7 @@ class SlowReadRetriesIT {
         RedisFailoverClient redis = stage.client(b -> b.settings(Map.of("readFrom", "replica")))) {
       List<RedisNode> replicas = List.of(stage.one, stage.two);
       replicas.forEach(SlowReadRetriesIT::reportScriptsEarly);
+      FaultStage.awaitStrongReads(redis, stage.one, stage.two);
       Future<Object> read = stage.callers.submit(() -> endless(redis));
       await().until(() -> replicas.stream().anyMatch(SlowReadRetriesIT::runsScript));
       RedisNode busy = runsScript(stage.one) ? stage.one : stage.two;

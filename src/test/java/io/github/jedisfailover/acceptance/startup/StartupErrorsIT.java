@@ -359,9 +359,13 @@ class StartupErrorsIT {
                 .watch(LocalMonitors.NAME, group);
         RedisFailoverClient redis =
             builder().nodes(group.addresses()).monitor(monitors.observer()).build()) {
-      assertThat(failure(() -> redis.durable().within(SHORT).set("k", "v")))
-          .containsPattern("SET failed after 3\\d{3} ms")
-          .contains("might not survive a failover");
+      // The client can start before it has heard from the one monitor that has the setting.
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(failure(() -> redis.durable().within(SHORT).set("k", "v")))
+                      .containsPattern("SET failed after 3\\d{3} ms")
+                      .contains("might not survive a failover"));
     }
   }
 

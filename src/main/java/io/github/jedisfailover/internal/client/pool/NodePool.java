@@ -179,6 +179,11 @@ public final class NodePool {
     return isRetired() && nanos - retirement().begunAt() >= 0;
   }
 
+  /** Returns whether it was retired, and its node was down before or after that change. */
+  public boolean isRetiredAsDown() {
+    return isRetired() && !retirement().hasGrace();
+  }
+
   public boolean isRetired() {
     return live.isRetired();
   }

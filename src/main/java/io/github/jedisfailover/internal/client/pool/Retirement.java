@@ -56,6 +56,11 @@ final class Retirement {
     return graceEnd - graceNanos;
   }
 
+  /** Returns whether the calls in flight get time to finish. */
+  boolean hasGrace() {
+    return graceNanos > 0;
+  }
+
   /** Returns whether no call is in flight, or the calls have had their time. */
   boolean isDrained(long now) {
     long silentNanos = now - live.evidence().heardAt();
