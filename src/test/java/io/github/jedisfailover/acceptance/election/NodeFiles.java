@@ -17,7 +17,7 @@ import java.util.List;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Reads the labels of nodes, and copies the files that contain them. */
-final class NodeFiles {
+public final class NodeFiles {
   static final String CONFIGURATION = "redis.conf";
   static final String SNAPSHOT = "dump.rdb";
 
@@ -47,7 +47,7 @@ final class NodeFiles {
   }
 
   /** The register with which the node would restart. */
-  static Register saved(RedisNode node) {
+  public static Register saved(RedisNode node) {
     return Register.parse(
         node.configuration()
             .lines()

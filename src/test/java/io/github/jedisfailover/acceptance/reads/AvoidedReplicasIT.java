@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.election.NodeFiles;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -99,14 +101,9 @@ class AvoidedReplicasIT {
     Map<String, ?> patient = Map.of("socketTimeout", "60s", "callTimeout", "60s");
     RedisFailoverClient client = stage.electing("leader", patient, group.addresses());
     Readiness.await(group, client);
-    // Busy replicas reject the last commits of a first start, after which no client could lead.
-    await()
-        .until(
-            () ->
-                group.nodes().stream()
-                    .map(ElectionStage::setting)
-                    .map(Register::parse)
-                    .allMatch(Register::isMarkedSaved));
+    // Busy replicas reject the last commits and rewrites of a first start, after which no client
+    // could lead.
+    await().until(() -> group.nodes().stream().allMatch(node -> hasLastCommits(node, replicas)));
     try (Callers callers = new Callers()) {
       for (RedisNode replica : replicas) {
         replica.command("CONFIG", "SET", "busy-reply-threshold", "500");
@@ -155,6 +152,15 @@ class AvoidedReplicasIT {
     assertThat(share(client, paused.address())).isZero();
     group.nodes().get(1).kill();
     await().until(() -> !client.hgetAll("hash").isEmpty());
+  }
+
+  private static boolean hasLastCommits(RedisNode node, List<RedisNode> replicas) {
+    List<String> runIds = replicas.stream().map(one -> one.info("server").get("run_id")).toList();
+    Register register = Register.parse(ElectionStage.setting(node));
+    return register.isMarkedSaved()
+        && register.record().equals(NodeFiles.saved(node).record())
+        && register.record().group().nodes().level().containsAll(runIds)
+        && register.record().labels().stream().filter(LabelledNode::saved).count() == 3;
   }
 
   private static boolean isBusy(RedisNode node) {
