@@ -106,6 +106,22 @@ class SlowReadRetriesIT {
   }
 
   @Test
+  @NeedsRedis7("EVAL_RO")
+  void aSlowReadReportsThatItsClientWasClosed() {
+    try (FaultStage stage = new FaultStage()) {
+      Future<Object> read;
+      try (RedisFailoverClient redis =
+          stage.client(b -> b.settings(Map.of("readFrom", "replica")))) {
+        FaultStage.awaitStrongReads(redis, stage.one, stage.two);
+        read = stage.callers.submit(() -> endless(redis));
+        await().during(Duration.ofSeconds(1)).until(() -> !read.isDone());
+      }
+
+      assertThatThrownBy(read::get).hasMessageContaining("is closed");
+    }
+  }
+
+  @Test
   void ordinaryReadsLeaveAFrozenReplicaWithoutAnError() {
     try (ElectionStage stage = new ElectionStage(2)) {
       RedisFailoverClient redis = stage.client(SETTINGS);

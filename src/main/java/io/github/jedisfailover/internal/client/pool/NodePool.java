@@ -181,7 +181,7 @@ public final class NodePool {
 
   /** Returns whether it was retired, and its node was down before or after that change. */
   public boolean isRetiredAsDown() {
-    return isRetired() && !retirement().hasGrace();
+    return retirement().isAbrupt();
   }
 
   public boolean isRetired() {

@@ -25,6 +25,7 @@ final class Retirement {
   private final FilledPoolWatch filled;
   private volatile long graceEnd;
   private volatile long graceNanos;
+  private volatile boolean abrupt;
 
   Retirement(
       NodeConnectionPool pool,
@@ -45,6 +46,7 @@ final class Retirement {
   void begin(long now, long grace) {
     graceEnd = now + grace;
     graceNanos = grace;
+    abrupt = grace == 0;
     live.retire();
     pool.owner().waiters().close();
     loans.dissolve();
@@ -56,9 +58,9 @@ final class Retirement {
     return graceEnd - graceNanos;
   }
 
-  /** Returns whether the calls in flight get time to finish. */
-  boolean hasGrace() {
-    return graceNanos > 0;
+  /** Returns whether it has begun without a grace period. Closing the client does not count. */
+  boolean isAbrupt() {
+    return abrupt;
   }
 
   /** Returns whether no call is in flight, or the calls have had their time. */
