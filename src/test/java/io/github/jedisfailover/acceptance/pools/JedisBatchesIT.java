@@ -1,6 +1,7 @@
 package io.github.jedisfailover.acceptance.pools;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
@@ -30,6 +31,11 @@ class JedisBatchesIT {
     stage.master.command("CONFIG", "SET", "min-replicas-to-write", Integer.toString(count));
   }
 
+  private long refusals() {
+    String count = stage.master.info("errorstats").getOrDefault("errorstat_NOREPLICAS", "count=0");
+    return Long.parseLong(count.substring("count=".length()));
+  }
+
   private static List<Object> pipeline(RedisClient redis) {
     try (Pipeline pipeline = redis.pipelined()) {
       pipeline.exists("n");
@@ -51,7 +57,9 @@ class JedisBatchesIT {
       requireReplicas(5);
       Future<?> pipelined = stage.callers.submit(() -> pipeline(redis));
       Future<?> committed = stage.callers.submit(() -> transaction(redis));
-      stage.callers.stayBlocked(pipelined, committed);
+      await()
+          .failFast(() -> pipelined.isDone() || committed.isDone())
+          .until(() -> refusals() >= 10);
       requireReplicas(0);
       Waits.resultOf(pipelined);
       Waits.resultOf(committed);
