@@ -151,9 +151,13 @@ class NodeElectionIT {
     assertThat(group.awaitMasterOtherThan(master)).isSameAs(target);
     assertFailedOver(leader, follower);
     stage.awaitHealthy(leader, follower);
-    assertThatThrownBy(() -> leader.switchover(new NodeAddress("127.0.0.1", 2)))
-        .isInstanceOf(SwitchoverFailedException.class)
-        .hasMessageContaining("NOGOODSLAVE");
+    // The leader answers INPROG until it has seen that the replicas follow the new master.
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> leader.switchover(new NodeAddress("127.0.0.1", 2)))
+                    .isInstanceOf(SwitchoverFailedException.class)
+                    .hasMessageContaining("NOGOODSLAVE"));
   }
 
   @Test
