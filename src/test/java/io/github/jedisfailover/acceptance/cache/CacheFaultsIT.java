@@ -25,6 +25,7 @@ import io.github.jedisfailover.testsupport.SlowLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -75,8 +76,11 @@ class CacheFaultsIT {
   @Tag("alone")
   void aClientThatIsPartitionedFromTheMasterServesNothingOlderThanTheBound() {
     assumeTrue(Partition.missing().isEmpty(), Partition.missing());
+    // A read fails if it waits at the master for its socket timeout instead of using a replica.
+    Map<String, String> limits = Map.of("socketTimeout", "5s", "callTimeout", "5s");
     try (SlowLink route = SlowLink.at(ROUTE_HOST, stage.master, Duration.ZERO);
-        RedisFailoverClient client = stage.client(b -> bounded(b).addressMapper(through(route)))) {
+        RedisFailoverClient client =
+            stage.client(b -> bounded(b).settings(limits).addressMapper(through(route)))) {
       List<Duration> stale = new ArrayList<>();
       for (int i = 0; i < TRIES; i++) {
         cache(client, () -> client.get("k"));

@@ -118,7 +118,7 @@ final class FreshRead {
    * @param mayBeLarge whether a second run of a read that is not quick could be costly
    */
   boolean admits(NodeAddress replica, boolean mayBeLarge) {
-    if (!isPossibleAt(replica, patient)) {
+    if (!hasWitnesses(replica, patient) || !unreplicated.isProvable(set)) {
       return false;
     }
     if (cost != ReadCost.VARIABLE || !ask(replica) && !mayBeLarge) {
@@ -132,12 +132,12 @@ final class FreshRead {
   /** Whether a replica could serve the read if the master does not respond. */
   boolean mayLeaveMaster() {
     MasterReadCause before = cause;
-    boolean possible = set.members().stream().anyMatch(node -> isPossibleAt(node.address(), true));
+    boolean possible = set.members().stream().anyMatch(node -> hasWitnesses(node.address(), true));
     cause = before;
-    return possible;
+    return possible && (unreplicated.endsWithSilence() || unreplicated.isProvable(set));
   }
 
-  private boolean isPossibleAt(NodeAddress replica, boolean anySpeed) {
+  private boolean hasWitnesses(NodeAddress replica, boolean anySpeed) {
     Witness own = set.find(replica);
     long now = clock.nanos();
     cause = MasterReadCause.NO_PROOF;
@@ -168,7 +168,7 @@ final class FreshRead {
       cause = slow ? MasterReadCause.SLOW_WITNESS : MasterReadCause.NO_WITNESS;
       return false;
     }
-    return unreplicated.isProvable(set);
+    return true;
   }
 
   /** The master's reply time is the reference, so it must be as recent as the member's. */

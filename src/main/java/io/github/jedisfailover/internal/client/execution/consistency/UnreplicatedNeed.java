@@ -63,15 +63,20 @@ final class UnreplicatedNeed {
     return wrote && !isMasterDown();
   }
 
+  /** Returns the latest event that still counts when the master does not respond. */
+  private long lastingSince(@Nullable Progress own) {
+    Position token = session.position();
+    boolean tokenSuffices = token != null && (own == null || own.contains(token));
+    long since = session.since() && !tokenSuffices ? session.sinceNanos() : LastWriteTimes.NEVER;
+    return awaitsOwnWrite(false) ? LastWriteTimes.later(since, events.alone()) : since;
+  }
+
   /**
    * @param earlierReads a further event
    * @param own null before the replica has reported
    */
   private long since(long earlierReads, @Nullable Progress own) {
-    Position token = session.position();
-    boolean tokenSuffices = token != null && (own == null || own.contains(token));
-    long since = session.since() && !tokenSuffices ? session.sinceNanos() : LastWriteTimes.NEVER;
-    since = awaitsOwnWrite(false) ? LastWriteTimes.later(since, events.alone()) : since;
+    long since = lastingSince(own);
     long observed = LastWriteTimes.later(events.observed(), earlierReads);
     return observed == LastWriteTimes.NEVER || isMasterSilent()
         ? since
@@ -85,6 +90,11 @@ final class UnreplicatedNeed {
     return since == LastWriteTimes.NEVER
         || position(set, since) != null
         || node != null && node.known().failure() == null && !isMasterSilent();
+  }
+
+  /** Whether the master's offset is no longer needed once the master does not respond. */
+  boolean endsWithSilence() {
+    return lastingSince(null) == LastWriteTimes.NEVER;
   }
 
   /** Queries the master's offset if it is needed and unknown. Never blocks. */
