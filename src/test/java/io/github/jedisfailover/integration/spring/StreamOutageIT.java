@@ -278,6 +278,10 @@ class StreamOutageIT {
     } else {
       consumer.interrupt();
     }
-    assertThatThrownBy(() -> Waits.resultOf(read)).hasStackTraceContaining(reason);
+    // The end can also meet an attempt that has been sent, whose outcome is then unknown.
+    assertThatThrownBy(() -> Waits.resultOf(read))
+        .satisfiesAnyOf(
+            e -> assertThat(e).hasStackTraceContaining(reason),
+            e -> assertThat(e).hasMessageContaining("sent, no reply; it may have been applied"));
   }
 }
