@@ -278,10 +278,10 @@ class StreamOutageIT {
     } else {
       consumer.interrupt();
     }
-    // The end can also meet an attempt that has been sent, whose outcome is then unknown.
+    // The client can also close during an attempt, whose outcome is then unknown.
     assertThatThrownBy(() -> Waits.resultOf(read))
         .satisfiesAnyOf(
             e -> assertThat(e).hasStackTraceContaining(reason),
-            e -> assertThat(e).hasMessageContaining("sent, no reply; it may have been applied"));
+            e -> assertThat(e).hasMessageContaining("while the client was closing"));
   }
 }
