@@ -171,7 +171,12 @@ class MatrixIT {
   private static final Scope SCOPE =
       Scope.valueOf(System.getProperty("matrix.scope", "full").toUpperCase(Locale.ROOT));
 
-  private static final ExecutorService JVMS = Executors.newFixedThreadPool(5);
+  /**
+   * Each row runs its own servers and monitors. With many rows for each processor, the monitors
+   * miss their deadlines, and replace masters that have not failed.
+   */
+  private static final ExecutorService JVMS =
+      Executors.newFixedThreadPool(Math.min(5, Runtime.getRuntime().availableProcessors() + 1));
 
   @TestFactory
   Stream<DynamicTest> passesOn() {
