@@ -3,8 +3,10 @@ package io.github.jedisfailover.matrix;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testing.ReplicatedRedisBuilder;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +32,14 @@ class PoolConnectionsIT {
     String missing = TlsAccess.missing();
     assumeTrue(missing.isEmpty(), missing);
     TlsAccess tls = TlsAccess.create(directory, "ip:127.0.0.1");
-    try (ReplicatedRedis redis = ReplicatedRedis.builder().access(tls).start()) {
+    try (ReplicatedRedis redis = group().access(tls).start()) {
       useAcrossASwitchover(redis, "default", tls::client);
     }
   }
 
   @Test
   void worksWithAPassword() throws Exception {
-    try (ReplicatedRedis redis = ReplicatedRedis.builder().password("secret").start()) {
+    try (ReplicatedRedis redis = group().password("secret").start()) {
       useAcrossASwitchover(
           redis, "default", () -> DefaultJedisClientConfig.builder().password("secret"));
     }
@@ -59,8 +61,16 @@ class PoolConnectionsIT {
     }
   }
 
+  /**
+   * No node fails in these tests. On a busy machine, TLS handshakes can exceed the test kit's
+   * {@code downAfter} of 1 s, and the monitors would then replace the new master.
+   */
+  private static ReplicatedRedisBuilder group() {
+    return ReplicatedRedis.builder().downAfter(Duration.ofSeconds(30));
+  }
+
   private static ReplicatedRedis startWithUser() {
-    ReplicatedRedis redis = ReplicatedRedis.builder().password("secret").start();
+    ReplicatedRedis redis = group().password("secret").start();
     String[] rules = {"SETUSER", USER, "on", ">" + USER_PASSWORD, "~*", "&*", "+@all"};
     redis.nodes().forEach(node -> node.command("ACL", rules));
     return redis;
