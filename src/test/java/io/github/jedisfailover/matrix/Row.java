@@ -20,7 +20,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 record Row(Server server, String classPath, String subject, String tags, List<String> tests) {
   private static final Path REPORTS = Path.of("target", "matrix").toAbsolutePath();
-  private static final Duration LONGEST = Duration.ofMinutes(20);
+
+  /**
+   * Valkey 9.1 needs the most time. Its replicas load their first snapshot about a second after
+   * they have received it, and some test classes start a new group for each case.
+   */
+  private static final Duration LONGEST = Duration.ofMinutes(30);
 
   /** Selects those of the tests that can run beside other JVMs. */
   Row(Server server, String classPath, String subject, List<String> tests) {
