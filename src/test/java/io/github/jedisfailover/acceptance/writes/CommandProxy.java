@@ -128,6 +128,11 @@ public final class CommandProxy implements AutoCloseable {
       boolean dropsReplies = false;
       while (true) {
         Request request = new Request(client.getPort(), readFrame(requests));
+        if (request.text().isBlank()) {
+          // The client sends Valkey 9 an empty line after a slow reply. The server ignores it.
+          node.getOutputStream().write(request.text().getBytes(ISO_8859_1));
+          continue;
+        }
         Breakpoint stop = claimBreakpoint(request, client);
         boolean held = stop != null;
         if (held && !stop.runs.join()) {
