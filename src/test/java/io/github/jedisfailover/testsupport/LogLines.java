@@ -3,9 +3,11 @@ package io.github.jedisfailover.testsupport;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** Captures the library's log messages until it is closed. Only one test may use it at a time. */
@@ -40,6 +42,15 @@ public final class LogLines implements AutoCloseable {
         .filter(event -> event.getLevel().isGreaterOrEqual(level))
         .map(ILoggingEvent::getFormattedMessage)
         .toList();
+  }
+
+  /** Returns all messages with their stack traces, as a log file has them. */
+  public String text() {
+    Log.flush(PATIENCE_MILLIS);
+    return List.copyOf(lines.list).stream()
+        .map(
+            e -> e.getFormattedMessage() + " " + ThrowableProxyUtil.asString(e.getThrowableProxy()))
+        .collect(Collectors.joining("\n"));
   }
 
   @Override
