@@ -242,7 +242,7 @@ class DurableEntryPointsIT {
       Response<Long> left = pipeline.llen("jobs");
       assertThatThrownBy(pipeline::sync)
           .isInstanceOf(NotReplicatedException.class)
-          .hasMessageContaining("2 commands: 1 answered, 1 with unknown outcome");
+          .hasMessageContaining("2 commands: 1 completed, 1 with unknown outcome");
       assertThat(catchThrowableOfType(NotReplicatedException.class, job::get).reply())
           .contains("a");
       assertThat(left.get()).as("a read").isEqualTo(1);
