@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.HostAndPortMapper;
 
@@ -43,6 +44,31 @@ class SlowMasterFallbackIT {
       assertThat(redis.reading(ReadFrom.MASTER).get("other")).isEqualTo("new");
       assertThat(redis.get("key")).isEqualTo("value");
       assertThat(redis.hgetAll("hash")).isEmpty();
+    }
+  }
+
+  /** The remaining replica cannot serve without the master, so leaving the master gains nothing. */
+  @ParameterizedTest(name = "sharedConnections {0}")
+  @ValueSource(strings = {"off", "on"})
+  void theMasterRunsItOnceWhileAReplicaIsDown(String shared) {
+    Map<String, String> settings =
+        Map.of("sharedConnections", shared, "socketTimeout", "10s", "callTimeout", "20s");
+    try (FaultStage stage = new FaultStage();
+        SlowLink link = SlowLink.to(stage.master, Duration.ZERO);
+        RedisFailoverClient redis =
+            stage.client(
+                b -> b.settings(settings).addressMapper(through(link, stage.master.port())))) {
+      redis.set("key", "value");
+      stage.syncReplicas();
+      FaultStage.awaitStrongReads(redis, stage.one, stage.two);
+      stage.two.kill();
+      await().until(() -> StrongStage.getsAt(stage.master, () -> redis.get("key")) == 100);
+      link.delay(Duration.ofMillis(600));
+      long before = stage.master.calls("get");
+
+      assertThat(redis.get("key")).isEqualTo("value");
+
+      assertThat(stage.master.calls("get") - before).isEqualTo(1);
     }
   }
 

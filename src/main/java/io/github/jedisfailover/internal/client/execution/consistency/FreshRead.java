@@ -118,7 +118,8 @@ final class FreshRead {
    * @param mayBeLarge whether a second run of a read that is not quick could be costly
    */
   boolean admits(NodeAddress replica, boolean mayBeLarge) {
-    if (!hasWitnesses(replica, patient) || !unreplicated.isProvable(set)) {
+    boolean withMaster = (cost != ReadCost.QUICK || patient) && isMasterUsable();
+    if (!hasWitnesses(replica, patient, withMaster) || !unreplicated.isProvable(set)) {
       return false;
     }
     if (cost != ReadCost.VARIABLE || !ask(replica) && !mayBeLarge) {
@@ -132,12 +133,16 @@ final class FreshRead {
   /** Whether a replica could serve the read if the master does not respond. */
   boolean mayLeaveMaster() {
     MasterReadCause before = cause;
-    boolean possible = set.members().stream().anyMatch(node -> hasWitnesses(node.address(), true));
+    boolean possible =
+        set.members().stream().anyMatch(node -> hasWitnesses(node.address(), true, false));
     cause = before;
     return possible && (unreplicated.endsWithSilence() || unreplicated.isProvable(set));
   }
 
-  private boolean hasWitnesses(NodeAddress replica, boolean anySpeed) {
+  /**
+   * @param withMaster whether the master's report can replace a quorum
+   */
+  private boolean hasWitnesses(NodeAddress replica, boolean anySpeed, boolean withMaster) {
     Witness own = set.find(replica);
     long now = clock.nanos();
     cause = MasterReadCause.NO_PROOF;
@@ -163,7 +168,7 @@ final class FreshRead {
         watch(member, rule, now);
       }
     }
-    boolean enough = usable >= quorum() || (!quick || anySpeed) && isMasterUsable();
+    boolean enough = withMaster || usable >= quorum();
     if (!enough || strong && !ownUsable) {
       cause = slow ? MasterReadCause.SLOW_WITNESS : MasterReadCause.NO_WITNESS;
       return false;
