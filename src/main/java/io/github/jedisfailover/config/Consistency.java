@@ -10,9 +10,9 @@ import org.jspecify.annotations.NullMarked;
 public enum Consistency {
   /**
    * A read sees every {@link Durability#REPLICATED} write that returned before the read began, in
-   * any JVM, and a thread's reads do not go back in time. It includes {@link #FOLLOWING}. Each read
-   * at a replica also queries the offsets of the other replicas. It cannot be combined with {@link
-   * Durability#ASYNC}.
+   * any JVM. While the master responds, a thread's reads do not go back in time. It includes {@link
+   * #FOLLOWING}. Each read at a replica also queries the offsets of the other replicas. It cannot
+   * be combined with {@link Durability#ASYNC}.
    */
   STRONG,
   /**
