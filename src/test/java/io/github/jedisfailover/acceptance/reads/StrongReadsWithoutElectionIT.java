@@ -81,6 +81,23 @@ class StrongReadsWithoutElectionIT {
     }
   }
 
+  /**
+   * The first read comes when the replicas are no longer new, and no query of the master is due.
+   */
+  @Test
+  void aClientThatStartsAtAFrozenMasterCanReadAfterAPause() throws Exception {
+    stage.master.command("SET", "key", "value");
+    stage.syncReplicas();
+    stage.master.freeze();
+
+    try (RedisFailoverClient redis = stage.client(b -> b.startTimeout(Duration.ZERO))) {
+      await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+      Future<String> read = stage.callers.submit(() -> redis.get("key"));
+
+      assertThat(Waits.resultOf(read)).isEqualTo("value");
+    }
+  }
+
   @Test
   void aClientCanReadAlthoughItsSourceNamesNoMaster() {
     stage.master.command("SET", "key", "value");

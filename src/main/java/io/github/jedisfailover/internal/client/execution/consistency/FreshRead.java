@@ -118,8 +118,7 @@ final class FreshRead {
    * @param mayBeLarge whether a second run of a read that is not quick could be costly
    */
   boolean admits(NodeAddress replica, boolean mayBeLarge) {
-    boolean withMaster = (cost != ReadCost.QUICK || patient) && isMasterUsable();
-    if (!hasWitnesses(replica, patient, withMaster) || !unreplicated.isProvable(set)) {
+    if (!hasWitnesses(replica, patient) || !unreplicated.isProvable(set)) {
       return false;
     }
     if (cost != ReadCost.VARIABLE || !ask(replica) && !mayBeLarge) {
@@ -132,17 +131,17 @@ final class FreshRead {
 
   /** Whether a replica could serve the read if the master does not respond. */
   boolean mayLeaveMaster() {
-    MasterReadCause before = cause;
-    boolean possible =
-        set.members().stream().anyMatch(node -> hasWitnesses(node.address(), true, false));
-    cause = before;
-    return possible && (unreplicated.endsWithSilence() || unreplicated.isProvable(set));
+    long now = clock.nanos();
+    WitnessRule rule = set.rule();
+    long usable =
+        set.members().stream()
+            .filter(member -> isUsable(member, rule, now, true))
+            .filter(member -> member.mayCountWithoutMaster(set.group()) || member.isNew(now))
+            .count();
+    return usable >= quorum() && (unreplicated.endsWithSilence() || unreplicated.isProvable(set));
   }
 
-  /**
-   * @param withMaster whether the master's report can replace a quorum
-   */
-  private boolean hasWitnesses(NodeAddress replica, boolean anySpeed, boolean withMaster) {
+  private boolean hasWitnesses(NodeAddress replica, boolean anySpeed) {
     Witness own = set.find(replica);
     long now = clock.nanos();
     cause = MasterReadCause.NO_PROOF;
@@ -168,7 +167,7 @@ final class FreshRead {
         watch(member, rule, now);
       }
     }
-    boolean enough = withMaster || usable >= quorum();
+    boolean enough = usable >= quorum() || (!quick || anySpeed) && isMasterUsable();
     if (!enough || strong && !ownUsable) {
       cause = slow ? MasterReadCause.SLOW_WITNESS : MasterReadCause.NO_WITNESS;
       return false;

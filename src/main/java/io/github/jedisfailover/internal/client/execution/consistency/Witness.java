@@ -107,20 +107,28 @@ final class Witness {
 
   /** Whether this process has every write that the node has acknowledged. */
   boolean counts(String runId, WitnessGroup group) {
+    return isCaughtUp(runId, group) || isPresumable(runId, group) && isMasterLost(group);
+  }
+
+  private boolean isCaughtUp(String runId, WitnessGroup group) {
     OffsetLink link = offsets.link(address);
-    return group.caughtUp().contains(runId)
-        || link != null
-            && (link.catchUp().counts(runId) || isPresumed(link.catchUp(), runId, group));
+    return group.caughtUp().contains(runId) || link != null && link.catchUp().counts(runId);
   }
 
   /**
    * A client without a record can compare no process once it has lost the master. It trusts those
    * that it finds, because only a third fault could then make a read stale.
    */
-  private boolean isPresumed(CatchUp process, String runId, WitnessGroup group) {
-    if (!group.caughtUp().isEmpty() || !process.first() || !process.runId().equals(runId)) {
-      return false;
-    }
+  private boolean isPresumable(String runId, WitnessGroup group) {
+    OffsetLink link = offsets.link(address);
+    CatchUp process = link == null ? null : link.catchUp();
+    return process != null
+        && group.caughtUp().isEmpty()
+        && process.first()
+        && process.runId().equals(runId);
+  }
+
+  private boolean isMasterLost(WitnessGroup group) {
     OffsetLink master = offsets.link(group.master());
     return master == null
         || master.state().failure() != null
@@ -131,6 +139,14 @@ final class Witness {
   boolean counts(WitnessGroup group) {
     NodeOffset.Reading reading = known().reading();
     return reading != null && reading.asWitness().hasPosition() && counts(reading.runId(), group);
+  }
+
+  /** Whether its next report may count once the master does not respond, as its first one may. */
+  boolean mayCountWithoutMaster(WitnessGroup group) {
+    NodeOffset.Reading reading = known().reading();
+    return reading == null
+        || reading.asWitness().hasPosition()
+            && (isCaughtUp(reading.runId(), group) || isPresumable(reading.runId(), group));
   }
 
   /** Whether the client has not had the time to compare this process with the master. */
