@@ -31,6 +31,9 @@ enum HandWritten {
       sentinel deny-scripts-reconfig yes
       # The end.
       """),
+  /**
+   * A Sentinel connects to the nodes that it knows. From a loopback address, no packet can leave.
+   */
   OPTIONS_FIRST(
       """
       sentinel rename-command main CONFIG "geheim"
@@ -57,6 +60,7 @@ enum HandWritten {
       sentinel rename-command main slaveof folge
       sentinel monitor second 127.9 1 1
       PORT %port%
+      bind-source-addr 127.0.0.1
       sentinel monitor main 127.0.0.1 %node% 1
       sentinel monitor third 0x7f.0.0.2 2 3
       sentinel auth-user third bob

@@ -77,7 +77,7 @@ class OurConfFileIT {
   void theRealOneStartsAgainWhereItCouldNotReadItsOwnFile() throws Exception {
     String old =
         HandWritten.MINIMAL.with(bench.port(), bench.freePort())
-            + "\nsentinel known-slave main 10.0.0.2 6379\nsentinel auth-pass main 'a b'\n";
+            + "\nsentinel known-slave main 127.0.0.2 1\nsentinel auth-pass main 'a b'\n";
     Files.writeString(bench.file(), old, StandardCharsets.ISO_8859_1);
     try (RealSentinel real = RealSentinel.start(bench.file(), bench.port())) {
       real.stop();
@@ -103,7 +103,7 @@ class OurConfFileIT {
             Optional.of("a b"),
             Optional.of("\"quoted\""));
     MasterConf ours =
-        MasterConf.monitor("ours of old", ConfAddress.of("10.3.3.3", 6379), 2)
+        MasterConf.monitor("ours of old", ConfAddress.of("127.3.3.3", 3), 2)
             .withOptions(
                 new MasterSettings("ours of old", 2, 1500, 2500, 3)
                     .with(MasterOption.NOTIFICATION_SCRIPT, script)
@@ -112,13 +112,12 @@ class OurConfFileIT {
                     .with(MasterOption.REBOOT_DOWN_AFTER, 9)
                     .withRenamed(Map.of("config", "")))
             .withMemory(
-                ConfAddress.of("10.3.3.4", 6380),
+                ConfAddress.of("127.3.3.4", 4),
                 new MasterConf.Memory(
                     40,
                     41,
-                    List.of(ConfAddress.of("10.3.3.3", 6379), ConfAddress.of("fe80::7", 6379)),
-                    List.of(
-                        new MasterConf.Peer(ConfAddress.of("10.4.4.4", 26379), "c".repeat(40)))));
+                    List.of(ConfAddress.of("127.3.3.3", 3), ConfAddress.of("::1", 7)),
+                    List.of(new MasterConf.Peer(ConfAddress.of("127.4.4.4", 5), "c".repeat(40)))));
     return conf.withGlobal(global)
         .withMasters(Stream.concat(conf.masters().stream(), Stream.of(ours)).toList());
   }
