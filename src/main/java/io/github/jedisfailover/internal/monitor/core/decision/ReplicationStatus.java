@@ -54,6 +54,12 @@ public record ReplicationStatus(
         : new ReplicationStatus(address, info, upstream, obeys, takesWrites, record, reason);
   }
 
+  /** The same status as if the record still had this node's replication ID. */
+  public ReplicationStatus underItsOwnId() {
+    GroupRecord earlier = record.withMasterData(data().history(), record.durable());
+    return new ReplicationStatus(address, info, upstream, obeys, takesWrites, earlier, verdict);
+  }
+
   boolean isDiverged() {
     return verdict == AvoidReason.DIVERGED;
   }

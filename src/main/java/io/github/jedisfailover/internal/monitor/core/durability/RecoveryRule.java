@@ -62,7 +62,7 @@ public final class RecoveryRule {
             .toList();
     ReplicationStatus survivor =
         QuorumPromotionRule.best(g, survivors, reports.replicationId())
-            .map(r -> r.status(table.record()))
+            .map(r -> status(g, table, r, reports))
             .filter(any -> !hasCopiedAppendOnlyFile(g, table, reports))
             .orElse(null);
     boolean restarted =
@@ -129,7 +129,21 @@ public final class RecoveryRule {
         && !copiedRestartedMaster
         && QuorumPromotionRule.isDetachedProcess(g, r)
         && (continued || !QuorumPromotionRule.wasOverwritten(g, r, reports.replicationId()))
-        && !r.status(table.record()).isBlank();
+        && !status(g, table, r, reports).isBlank();
+  }
+
+  /**
+   * A replica without keys looks blank if it has not joined the new master yet. Its replication ID
+   * shows that the application has deleted them, if the master's ID descends from it.
+   */
+  private static ReplicationStatus status(
+      Group g, MasterTable table, WatchedNode r, Reports reports) {
+    ReplicationStatus status = r.status(table.record());
+    boolean inherited =
+        status.isBlank()
+            && reports.caughtUp().contains(r.runId())
+            && g.lineage.ancestors(reports.replicationId()).contains(status.data().history());
+    return inherited ? status.underItsOwnId() : status;
   }
 
   /**

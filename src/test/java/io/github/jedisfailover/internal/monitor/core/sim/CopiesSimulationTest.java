@@ -71,6 +71,15 @@ class CopiesSimulationTest {
     assertThat(run(208, false)).isEmpty();
   }
 
+  /**
+   * In this run, the application has deleted all keys, and a new master crashes before the survivor
+   * has joined it. The master returns with the keys of an old snapshot.
+   */
+  @Test
+  void aSurvivorWithoutKeysOutranksAnOlderSnapshot() {
+    assertThat(run(66_868_034, false)).isEmpty();
+  }
+
   /** In these runs, only former masters still run, and the master has an older snapshot. */
   @ParameterizedTest
   @ValueSource(longs = {515, 685})
