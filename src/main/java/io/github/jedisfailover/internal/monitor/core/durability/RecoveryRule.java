@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -134,7 +135,8 @@ public final class RecoveryRule {
 
   /**
    * A replica without keys looks blank if it has not joined the new master yet. Its replication ID
-   * shows that the application has deleted them, if the master's ID descends from it.
+   * shows that the application has deleted them, if the master's ID descends from it. It stays
+   * blank if another node may have writes of a later master.
    */
   private static ReplicationStatus status(
       Group g, MasterTable table, WatchedNode r, Reports reports) {
@@ -142,8 +144,18 @@ public final class RecoveryRule {
     boolean inherited =
         status.isBlank()
             && reports.caughtUp().contains(r.runId())
-            && g.lineage.ancestors(reports.replicationId()).contains(status.data().history());
+            && g.lineage.ancestors(reports.replicationId()).contains(status.data().history())
+            && Stream.concat(Stream.ofNullable(table.master()), table.members().stream())
+                .allMatch(node -> node.isBlank() || endsBy(g, node, status.data().history()));
     return inherited ? status.underItsOwnId() : status;
+  }
+
+  /** Whether the node's data are known to be from this replication ID or an earlier one. */
+  private static boolean endsBy(Group g, ReplicationStatus node, String replicationId) {
+    // A master that has loaded a snapshot shows the snapshot's ID as its former one.
+    String id = node.isMaster() ? node.data().former() : node.data().history();
+    return !node.hasRecordedId()
+        && (id.equals(replicationId) || g.lineage.ancestors(replicationId).contains(id));
   }
 
   /**
