@@ -51,6 +51,48 @@ class CopiesRecoverySimulationTest {
         });
   }
 
+  /** The snapshots have writes of the new master, which the empty replicas have never joined. */
+  @Test
+  void anEmptySurvivorDoesNotReplaceNewerSnapshots() {
+    play(
+        (any, usual) -> usual.with(MasterOption.COPIES, 1),
+        w -> {
+          Accidents accidents = new Accidents(w);
+          Stage stage = new Stage(w, accidents, w.random);
+          stage.install(7, SimDisk.Kind.RDB);
+          await(
+              w,
+              "all nodes are empty",
+              5_000,
+              () -> {
+                accidents.flush(node(w, 0));
+                return w.nodes.values().stream().allMatch(n -> n.data.keys() == 0);
+              });
+          stage.kill(node(w, 0));
+          await(w, "a replica is promoted", 10_000, () -> hasMasterBesides(w, node(w, 0)));
+          SimRedis next =
+              stage.others(node(w, 0)).stream().filter(SimRedis::master).toList().get(0);
+          List<SimRedis> holders = List.of(node(w, 0), next);
+          List<SimRedis> empty = stage.others(next).stream().filter(n -> n != node(w, 0)).toList();
+          empty.forEach(n -> w.cut(n.address, next.address, 60_000));
+          stage.start(node(w, 0));
+          await(w, "the former master has joined", 9_000, () -> node(w, 0).copying.up);
+          w.runFor(300);
+          await(
+              w, "both have keys", 9_000, () -> holders.stream().allMatch(n -> n.data.keys() > 0));
+          holders.forEach(n -> n.disk.save(n.data));
+          holders.forEach(stage::kill);
+          w.copies.acceptsLosses = true;
+          holders.forEach(stage::start);
+          w.runFor(1_000);
+
+          await(
+              w, "a master accepts writes", 20_000, () -> w.takingWritesOf(anyMonitor(w)) != null);
+          w.invariants.check(
+              empty.stream().noneMatch(SimRedis::master), "an empty node is promoted");
+        });
+  }
+
   private static boolean hasMasterBesides(SimWorld w, SimRedis failed) {
     return w.nodes.values().stream().anyMatch(n -> n != failed && n.master());
   }
