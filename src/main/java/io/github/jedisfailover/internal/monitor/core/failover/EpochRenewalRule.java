@@ -43,7 +43,9 @@ public final class EpochRenewalRule {
       return;
     }
     long turn = s.turn(g, s.rank(g)) * Times.SPLIT_RETRY;
-    if (s.now - since >= Times.ROLE_TOLD + turn && s.now >= g.election.standAt()) {
+    // A candidate that has just got this monitor's vote needs time to announce its epoch.
+    long waited = s.now - Math.max(since, g.election.backoffSince());
+    if (waited >= Times.ROLE_TOLD + turn && s.now >= g.election.standAt()) {
       g.attachments().refusedSince = Times.NEVER;
       election.standForRenewal(g);
     }

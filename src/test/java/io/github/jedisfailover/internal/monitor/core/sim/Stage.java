@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -88,6 +89,7 @@ final class Stage {
    * Checks a guarantee that Sentinel does not give. The check is skipped under Sentinel's policy.
    */
   void expect(boolean holds, String what) {
-    w.invariants.check(holds || !w.audit.checks, what);
+    boolean sentinel = w.monitors.stream().anyMatch(m -> !m.departures.equals(Departures.ALL));
+    w.invariants.check(holds || sentinel, what);
   }
 }

@@ -19,6 +19,12 @@ class UncertainRestartSimulationTest {
     Seeds.simulation(20, 100).runInParallel(seed -> play(seed));
   }
 
+  /** In this run, a vote for one renewal of the epoch makes it the voter's turn for the next. */
+  @Test
+  void votersDoNotUndoEachOthersRenewals() {
+    play(140);
+  }
+
   private static void play(long seed) {
     Story story = new Story();
     SimWorld w =
