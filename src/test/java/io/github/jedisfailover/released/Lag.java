@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
+import java.time.Duration;
 import java.util.List;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Makes one replica lag and gives it the best priority. A failover that does not rely on the
@@ -21,16 +23,16 @@ final class Lag {
   static void crash(VersionedClients clients, RedisNode master) {
     List<RedisNode> replicas = clients.group().replicas();
     RedisNode lagging = replicas.get(0);
-    replicas.forEach(replica -> replica.command("CONFIG", "SET", "replica-priority", "0"));
-    lagging.command("CONFIG", "SET", "replica-priority", "1");
-    lagging.command("CONFIG", "SET", "masterauth", "wrong");
+    replicas.forEach(replica -> configure(replica, "replica-priority", "0"));
+    configure(lagging, "replica-priority", "1");
+    configure(lagging, "masterauth", "wrong");
     lagging.command("CLIENT", "KILL", "TYPE", "master");
     // A writer begins its next write only after an acknowledgement.
     for (int round = 0; round <= LoadMain.WRITERS; round++) {
       clients.awaitWrites();
     }
     master.kill();
-    lagging.command("CONFIG", "SET", "masterauth", "");
+    configure(lagging, "masterauth", "");
     await("the switchover to the preferred replica")
         .atMost(Waits.JVM_START)
         .until(clients.group()::masters, List.of(lagging)::equals);
@@ -45,8 +47,17 @@ final class Lag {
   static void restart(RedisGroup group, RedisNode old, RedisNode master) {
     old.startAsReplicaOf(master);
     for (RedisNode node : group.nodes()) {
-      node.command("CONFIG", "SET", "masterauth", "");
-      node.command("CONFIG", "SET", "replica-priority", "100");
+      configure(node, "masterauth", "");
+      configure(node, "replica-priority", "100");
     }
+  }
+
+  /** The monitors close a node's connections when they change its role, so this retries. */
+  private static void configure(RedisNode node, String setting, String value) {
+    await(setting + " at " + node)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .ignoreExceptionsMatching(e -> e instanceof JedisConnectionException && node.isAlive())
+        .until(() -> node.command("CONFIG", "SET", setting, value), "OK"::equals);
   }
 }
