@@ -267,6 +267,7 @@ class NodeElectionIT {
     RedisNode kept = group.replicas().get(1);
     try (RedisFailoverClient first = stage.client()) {
       stage.awaitHealthy(first);
+      write(first); // A master that has never replicated anything would wait for the absent node.
       group.nodes().forEach(node -> node.command("CONFIG", "REWRITE"));
     }
     removed.kill();
@@ -279,6 +280,7 @@ class NodeElectionIT {
         stage.client(Map.of("nodes", List.of(master.address(), kept.address(), added.address())));
 
     assertThat(client.incr("after")).isEqualTo(1);
+    assertThat(client.get("before")).isEqualTo("kept");
     assertThat(record(kept).members().all())
         .contains(added.address())
         .doesNotContain(removed.address());
