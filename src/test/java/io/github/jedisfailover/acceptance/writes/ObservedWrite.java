@@ -15,6 +15,18 @@ final class ObservedWrite {
   static final String KEY = "observed";
   private static final String WARM_UP = "warm-up";
 
+  /**
+   * The write has missed its path. If the machine stalls after the warm-up, the client checks the
+   * idle shared connection, and uses the pool meanwhile.
+   */
+  static final class NotMultiplexed extends AssertionError {
+    private static final long serialVersionUID = 1;
+
+    NotMultiplexed() {
+      super("The write did not use the connection of the last multiplexed write");
+    }
+  }
+
   private final WriteStage stage;
   private final WritePath path;
   private final SharedCounts counts = new SharedCounts();
@@ -57,9 +69,9 @@ final class ObservedWrite {
     int connection = breakpoint.awaitRequest().connection();
     if (path.isMultiplexed()) {
       List<Exchange> earlier = stage.proxy.exchanges(WARM_UP);
-      assertThat(connection)
-          .as("the connection of the last multiplexed write")
-          .isEqualTo(earlier.get(earlier.size() - 1).request().connection());
+      if (connection != earlier.get(earlier.size() - 1).request().connection()) {
+        throw new NotMultiplexed();
+      }
     } else {
       assertThat(counts.shared()).as("multiplexed calls").isZero();
     }
