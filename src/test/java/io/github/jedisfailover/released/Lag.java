@@ -4,10 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.RetriedCommands;
 import io.github.jedisfailover.testsupport.Waits;
-import java.time.Duration;
 import java.util.List;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Makes one replica lag and gives it the best priority. A failover that does not rely on the
@@ -52,12 +51,7 @@ final class Lag {
     }
   }
 
-  /** The monitors close a node's connections when they change its role, so this retries. */
   private static void configure(RedisNode node, String setting, String value) {
-    await(setting + " at " + node)
-        .pollDelay(Duration.ZERO)
-        .pollInSameThread()
-        .ignoreExceptionsMatching(e -> e instanceof JedisConnectionException && node.isAlive())
-        .until(() -> node.command("CONFIG", "SET", setting, value), "OK"::equals);
+    RetriedCommands.send(node, "CONFIG", "SET", setting, value);
   }
 }
