@@ -22,8 +22,8 @@ final class ObservedWrite {
   static final class NotMultiplexed extends AssertionError {
     private static final long serialVersionUID = 1;
 
-    NotMultiplexed() {
-      super("The write did not use the connection of the last multiplexed write");
+    NotMultiplexed(int used, int shared) {
+      super("The write used port " + used + ", but the last multiplexed write used " + shared);
     }
   }
 
@@ -69,8 +69,9 @@ final class ObservedWrite {
     int connection = breakpoint.awaitRequest().connection();
     if (path.isMultiplexed()) {
       List<Exchange> earlier = stage.proxy.exchanges(WARM_UP);
-      if (connection != earlier.get(earlier.size() - 1).request().connection()) {
-        throw new NotMultiplexed();
+      int shared = earlier.get(earlier.size() - 1).request().connection();
+      if (connection != shared) {
+        throw new NotMultiplexed(connection, shared);
       }
     } else {
       assertThat(counts.shared()).as("multiplexed calls").isZero();
