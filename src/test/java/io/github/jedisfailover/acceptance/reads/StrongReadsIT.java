@@ -165,10 +165,20 @@ class StrongReadsIT {
 
     assertThat(reader.reading(ReadFrom.MASTER).get(KEY)).isEqualTo("unreplicated");
 
+    long before = stage.masterReads();
     for (int i = 0; i < 10; i++) {
       assertThat(reader.get(KEY)).isEqualTo("unreplicated");
     }
-    assertThat(stage.masterReads("no-proof")).isGreaterThanOrEqualTo(10);
+    assertThat(stage.masterReads() - before).isEqualTo(10);
+
+    // After a late reply of a replica, reads have the cause "slow-witness" for a while.
+    await()
+        .pollInSameThread()
+        .until(
+            () -> {
+              assertThat(reader.get(KEY)).isEqualTo("unreplicated");
+              return stage.masterReads("no-proof") >= 10;
+            });
   }
 
   @Test

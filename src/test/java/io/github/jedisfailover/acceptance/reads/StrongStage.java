@@ -143,6 +143,11 @@ final class StrongStage implements AutoCloseable {
     return causes.getOrDefault(cause, new LongAdder()).sum();
   }
 
+  /** Returns how many reads the master has served for any reason. */
+  long masterReads() {
+    return causes.values().stream().mapToLong(LongAdder::sum).sum();
+  }
+
   private final class Causes implements FailoverMetrics {
     @Override
     public void measured(MeterDefinition meter, long amount, String... tags) {
