@@ -1,9 +1,9 @@
 package io.github.jedisfailover.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.testsupport.Switchovers;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,10 +23,7 @@ class RepeatedSwitchoverIT {
       for (int round = 0; round < 4; round++) {
         RedisNode target = targets[round % 2];
         redis.client().incr("rounds");
-        await()
-            .pollInterval(Duration.ofMillis(5))
-            .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("INPROG"))
-            .untilAsserted(() -> redis.client().switchover(target.address()));
+        Switchovers.afterTheLastChange(() -> redis.client().switchover(target.address()));
         assertThat(target.info("replication")).containsEntry("role", "master");
       }
       assertThat(redis.client().incr("rounds")).isEqualTo(5);

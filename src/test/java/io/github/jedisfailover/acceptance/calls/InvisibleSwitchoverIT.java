@@ -13,6 +13,7 @@ import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Switchovers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ class InvisibleSwitchoverIT {
   private static void switchOver(Stage stage, RedisFailoverClient... others) {
     Readiness.await(stage.group(), stage.client());
     Readiness.await(stage.group(), others);
-    stage.client().switchover();
+    Switchovers.afterTheLastChange(stage.client()::switchover);
   }
 
   @ParameterizedTest

@@ -9,6 +9,7 @@ import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Switchovers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ class ElectionEventsIT {
         master.start();
         group.awaitInSync(next);
         stage.awaitHealthy(leader, follower);
-        leader.switchover(master.address());
+        Switchovers.afterTheLastChange(() -> leader.switchover(master.address()));
         group.awaitInSync(master);
       }
     }

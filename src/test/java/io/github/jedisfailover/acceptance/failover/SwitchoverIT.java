@@ -9,6 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Switchovers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +121,7 @@ class SwitchoverIT {
       stage.group().awaitInSync(replica);
       stage.monitors().awaitAgreement(stage.group(), replica);
 
-      observer.switchover();
+      Switchovers.afterTheLastChange(observer::switchover);
       assertThat(Stage.knows(observer.topology(), old)).isTrue();
       assertThat(observer.get("k")).isEqualTo("v");
     }

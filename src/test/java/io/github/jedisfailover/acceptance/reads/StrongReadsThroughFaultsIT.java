@@ -10,6 +10,7 @@ import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Switchovers;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
@@ -305,7 +306,7 @@ class StrongReadsThroughFaultsIT {
             });
 
     for (int i = 0; i < 2; i++) {
-      stage.leader.switchover();
+      Switchovers.afterTheLastChange(stage.leader::switchover);
       stage.election.awaitHealthy(stage.leader);
     }
     eager.set(false);
